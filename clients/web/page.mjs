@@ -25,7 +25,7 @@ export function inLanguage(page, language, head = "") {
     .replaceAll(/%(LANG|DIR|LOADING|NOSCRIPT|LANGUAGE_MENU|SIGN_IN)%/g, (_, key) => values[key]);
 }
 
-/** The same menu as in parts/strip.tsx. */
+/** The same menu as in parts/frame/strip.tsx. */
 function languageMenu(messages, language) {
   const links = LANGUAGES.map(
     (one) => `<a href="/${one}" lang="${one}"${one === language ? ' aria-current="true"' : ""}>${NAMES[one]}</a>`,

@@ -1,4 +1,4 @@
-// Covers: domain/ballot/ features/breakout/board-situation.ts features/chair/ features/delegation/asked
+// Covers: domain/ballot/ features/breakout/board/board-situation.ts features/chair/ features/delegation/asked
 // Covers: features/drafting/ domain/repeating/
 import { expect, it } from "@jest/globals";
 import { buildConference } from "../support/conference.js";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "@jest/globals";
-import { AnswerTracker } from "../../clients/web/src/features/breakout/answer-tracker.js";
-import { titleIn } from "../../clients/web/src/parts/topic-title.js";
+import { AnswerTracker } from "../../clients/web/src/features/breakout/state/answer-tracker.js";
+import { titleIn } from "../../clients/web/src/parts/round-table/topic-title.js";
 import {
   type Breakout,
   breakoutOf,
@@ -11,8 +11,8 @@ import {
   withOwnAnswer,
   withOwnIdea,
   withOwnSupport,
-} from "../../clients/web/src/features/breakout/breakout-state.js";
-import { keepOrder } from "../../clients/web/src/features/breakout/steady-list.js";
+} from "../../clients/web/src/features/breakout/state/breakout-state.js";
+import { keepOrder } from "../../clients/web/src/features/breakout/state/steady-list.js";
 
 const idea = (id: string, topicId: string | null = null, more: object = {}): any => ({
   id,

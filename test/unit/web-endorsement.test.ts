@@ -4,7 +4,7 @@ import { endorsingStep, rowsOf } from "../../clients/web/src/features/chair/endo
 import { inTurn } from "../../clients/web/src/features/chair/several-ballots.js";
 import { usualTerms } from "../../clients/web/src/features/chair/usual-terms.js";
 import { ballotsInOrder } from "../../clients/web/src/features/delegation/viewer.js";
-import { sceneOf } from "../../clients/web/src/pages/hall/scene.js";
+import { sceneOf } from "../../clients/web/src/pages/hall/scenes/scene.js";
 import { jointBallots } from "../../clients/web/src/parts/ballot/joint-ballots.js";
 
 const at = (minute: number): string => new Date(minute * 60_000).toISOString();

@@ -7,7 +7,7 @@ import { ConferenceTimes } from "../../clients/web/src/messages/formats.js";
 import { isKey, loadMessages, setLanguage } from "../../clients/web/src/messages/messages.js";
 import { listRefusal } from "../../clients/web/src/pages/secretariat/enrolment/list-refusal.js";
 import { warningSentence } from "../../clients/web/src/pages/secretariat/new-conference/warning-sentence.js";
-import { errorMessage } from "../../clients/web/src/parts/action.js";
+import { errorMessage } from "../../clients/web/src/parts/forms/action.js";
 import { causeOf } from "../../clients/web/src/parts/failure.js";
 import { packageRoot } from "../../src/platform/package-root.js";
 import { builtSchema } from "../support/built-schema.js";

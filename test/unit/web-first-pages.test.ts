@@ -3,8 +3,8 @@ import { ConferenceTimes } from "../../clients/web/src/messages/formats.js";
 import { setLanguage } from "../../clients/web/src/messages/messages.js";
 import { findTask } from "../../clients/web/src/pages/lobby/find-task.js";
 import { preparationSteps } from "../../clients/web/src/pages/secretariat/overview/preparation-steps.js";
-import { phaseOfConference } from "../../clients/web/src/parts/conference-phase.js";
-import { findNextSitting } from "../../clients/web/src/parts/next-sitting.js";
+import { phaseOfConference } from "../../clients/web/src/parts/round-table/conference-phase.js";
+import { findNextSitting } from "../../clients/web/src/parts/time/next-sitting.js";
 
 const times = new ConferenceTimes({ timeZone: "Europe/Paris", city: "Lyon" });
 

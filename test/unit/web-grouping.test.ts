@@ -1,6 +1,6 @@
 import { describe, expect, it } from "@jest/globals";
-import { ideasToRank } from "../../clients/web/src/features/breakout/ideas-to-rank.js";
-import { orderBySimilarity } from "../../clients/web/src/parts/similarity.js";
+import { ideasToRank } from "../../clients/web/src/features/breakout/board/ideas-to-rank.js";
+import { orderBySimilarity } from "../../clients/web/src/parts/languages/similarity.js";
 import { mostSupported } from "../../src/domain/breakout/reports/most-supported.rules.js";
 import fc from "../support/fast-check.js";
 

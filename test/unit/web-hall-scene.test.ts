@@ -1,5 +1,5 @@
 import { expect, it } from "@jest/globals";
-import { sceneOf } from "../../clients/web/src/pages/hall/scene.js";
+import { sceneOf } from "../../clients/web/src/pages/hall/scenes/scene.js";
 
 /** The scene right after ballots in these states, on a text that is still open. */
 function sceneAfter(...states: string[]) {

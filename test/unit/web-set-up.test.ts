@@ -3,8 +3,8 @@ import { refusalOf } from "../../clients/web/src/features/structure/use-change.j
 import { ConferenceTimes } from "../../clients/web/src/messages/formats.js";
 import { loadMessages, setLanguage, t } from "../../clients/web/src/messages/messages.js";
 import { nameOfSeats } from "../../clients/web/src/pages/secretariat/set-up/structure.js";
-import { outcomeOf } from "../../clients/web/src/parts/action.js";
-import { stateLabelOf } from "../../clients/web/src/parts/round-table-state.js";
+import { outcomeOf } from "../../clients/web/src/parts/forms/action.js";
+import { stateLabelOf } from "../../clients/web/src/parts/round-table/round-table-state.js";
 
 beforeAll(async () => {
   Object.defineProperty(globalThis, "document", { value: { documentElement: {} }, configurable: true });

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from "@jest/globals";
-import { enumLabel, errorMessage, outcomeOf } from "../../clients/web/src/parts/action.js";
+import { enumLabel, errorMessage, outcomeOf } from "../../clients/web/src/parts/forms/action.js";
 import { languageOfPath, pathIn, takeCode } from "../../clients/web/src/parts/routes.js";
 import { ConferenceTimes, day, days, list, minutes, number } from "../../clients/web/src/messages/formats.js";
 import {

@@ -14,7 +14,7 @@ import {
   type Plan,
   valuesOf,
 } from "../../clients/web/src/pages/secretariat/programme/programme-changes.js";
-import { rebase } from "../../clients/web/src/parts/rebase.js";
+import { rebase } from "../../clients/web/src/parts/forms/rebase.js";
 import { readTitles, titleIn, type Titles, writeTitles } from "../../clients/web/src/features/planning/titles.js";
 
 describe("titles in several languages", () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import { findNextSitting } from "../../clients/web/src/parts/next-sitting.js";
+import { findNextSitting } from "../../clients/web/src/parts/time/next-sitting.js";
 import { groupByDay } from "../../clients/web/src/features/programme/days.js";
 
 const at = (hour: number): string => new Date(Date.UTC(2019, 3, 9, hour)).toISOString();

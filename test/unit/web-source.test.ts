@@ -152,7 +152,7 @@ describe("the code of the web app", () => {
 
   it.each([
     ["writes to a storage", /\.setItem\(/, "api/try-to-store.ts"],
-    ["uses the clipboard", /navigator\.clipboard/, "parts/copy-button.tsx"],
+    ["uses the clipboard", /navigator\.clipboard/, "parts/forms/copy-button.tsx"],
   ])("%s only where a refusal of the browser is handled", (_, use, allowed) => {
     expect(modules.filter(({ text }) => use.test(text)).map(({ file }) => file)).toEqual([allowed]);
   });

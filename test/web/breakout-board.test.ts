@@ -1,4 +1,4 @@
-// Covers: domain/breakout/ features/breakout/ pages/facilitator/ideas-view.tsx pages/hall/breakout-
+// Covers: domain/breakout/ features/breakout/ pages/facilitator/ideas-view.tsx pages/hall/scenes/breakout-
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";
 import { openRanking } from "../support/breakout.js";

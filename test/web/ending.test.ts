@@ -1,4 +1,4 @@
-// Covers: features/ending/ pages/hall/ending-scene
+// Covers: features/ending/ pages/hall/scenes/ending-scene
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { openRanking } from "../support/breakout.js";
 import { issueCorrigendum } from "../support/corrigenda.js";

@@ -1,4 +1,4 @@
-// Covers: pages/facilitator/endorsement/ pages/facilitator/ballot/ pages/hall/list-scene pages/delegate/ballot-list parts/ballot/ features/chair/
+// Covers: pages/facilitator/endorsement/ pages/facilitator/ballot/ pages/hall/scenes/list-scene pages/delegate/voting/ballot-list parts/ballot/ features/chair/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";
 import { temporaryFolder, endMeetings } from "../support/meeting.js";

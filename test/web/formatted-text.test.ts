@@ -1,4 +1,4 @@
-// Covers: features/limits/ parts/file-drop parts/use-upload.ts features/pasting/ features/text-file/
+// Covers: features/limits/ parts/files/file-drop parts/files/use-upload.ts features/pasting/ features/text-file/
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, it } from "@jest/globals";

@@ -1,4 +1,4 @@
-// Covers: domain/joining/ features/joining/ pages/facilitator/people/ pages/hall/taking-part pages/join/
+// Covers: domain/joining/ features/joining/ pages/facilitator/people/ pages/hall/scenes/taking-part pages/join/
 // Covers: pages/secretariat/joining/ pages/start/
 import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import type { Browser, Page } from "playwright-core";

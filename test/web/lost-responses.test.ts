@@ -1,4 +1,4 @@
-// Covers: api/send-with-key.ts parts/action.ts domain/repeating/
+// Covers: api/send-with-key.ts parts/forms/action.ts domain/repeating/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { AFRICAN_COUNTRIES, DemoRoundTable } from "./demo-round-table.js";
 import { describeInBrowser, openEnvironment, type TestEnvironment } from "./environment.js";

@@ -1,4 +1,4 @@
-// Covers: platform/http/manual/ parts/guides.ts parts/status-strip.tsx
+// Covers: platform/http/manual/ parts/guides.ts parts/frame/status-strip.tsx
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { DemoProgramme } from "./demo-programme.js";

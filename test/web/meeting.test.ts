@@ -1,4 +1,4 @@
-// Covers: server/meeting/ domain/joining/ features/joining/ pages/facilitator/people/ pages/hall/taking-part
+// Covers: server/meeting/ domain/joining/ features/joining/ pages/facilitator/people/ pages/hall/scenes/taking-part
 // Covers: pages/join/ pages/start/
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, it } from "@jest/globals";

@@ -1,5 +1,5 @@
 // Covers: domain/joining/ domain/identity/starter features/joining/ pages/facilitator/people/ pages/facilitator/meeting/rename
-// Covers: pages/join/ pages/sign-in/ pages/start/ parts/started-meetings parts/use-sign-out api/session
+// Covers: pages/join/ pages/sign-in/ pages/start/ parts/frame/started-meetings parts/frame/use-sign-out api/session
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Browser, Locator, Page } from "playwright-core";
 import { Client } from "../support/client.js";

@@ -1,4 +1,4 @@
-// Covers: domain/breakout/ features/priority-table/ pages/hall/breakout- pages/secretariat/priorities/
+// Covers: domain/breakout/ features/priority-table/ pages/hall/scenes/breakout- pages/secretariat/priorities/
 // Covers: extensions/consultation/breakout.fields
 import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";

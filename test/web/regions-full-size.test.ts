@@ -1,4 +1,4 @@
-// Covers: domain/split/ domain/breakout/ pages/facilitator/regions/ features/wall/ features/region-step/ pages/hall/split-scene features/report-back/ features/twins/ pages/facilitator/endorsement/
+// Covers: domain/split/ domain/breakout/ pages/facilitator/regions/ features/wall/ features/region-step/ pages/hall/scenes/split-scene features/report-back/ features/twins/ pages/facilitator/endorsement/
 import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import type { Browser, Page } from "playwright-core";
 import { postIdea, readNode } from "../support/breakout.js";

@@ -1,4 +1,4 @@
-// Covers: domain/split/ pages/facilitator/regions/ features/wall/ features/moving/ pages/hall/split-scene pages/round-table-page
+// Covers: domain/split/ pages/facilitator/regions/ features/wall/ features/moving/ pages/hall/scenes/split-scene pages/round-table-page
 import { readFile } from "node:fs/promises";
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Browser, Locator, Page } from "playwright-core";

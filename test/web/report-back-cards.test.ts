@@ -1,4 +1,4 @@
-// Covers: features/report-back/ features/priority-table/ pages/hall/cards-scene pages/hall/regions-scene pages/facilitator/regions/regions-results
+// Covers: features/report-back/ features/priority-table/ pages/hall/scenes/cards-scene pages/hall/scenes/regions-scene pages/facilitator/regions/regions-results
 import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";
 import { createTopic, openBreakout, openRanking, postIdea, readNode } from "../support/breakout.js";

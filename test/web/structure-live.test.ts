@@ -1,4 +1,4 @@
-// Covers: parts/use-round-table-feed.ts features/programme/ pages/delegate/use-delegate-feed.ts pages/lobby/
+// Covers: parts/requests/use-round-table-feed.ts features/programme/ pages/delegate/use-delegate-feed.ts pages/lobby/
 // Covers: pages/secretariat/
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";

@@ -5,11 +5,11 @@ import { openApi } from "./live/client.js";
 import type { Session } from "./api/session.js";
 import { ServerClock } from "./live/clock.js";
 import { AppProvider } from "./parts/app-context.js";
-import { keepFieldsInPlace } from "./parts/keep-fields-in-place.js";
+import { keepFieldsInPlace } from "./parts/forms/keep-fields-in-place.js";
 import { useVisit } from "./parts/demo-visit.js";
 import { ErrorBoundary } from "./parts/error-boundary.js";
-import { LoadingPage } from "./parts/page-loading.js";
-import { ignoreDroppedFiles } from "./parts/ignore-dropped-files.js";
+import { LoadingPage } from "./parts/frame/page-loading.js";
+import { ignoreDroppedFiles } from "./parts/files/ignore-dropped-files.js";
 import { MissingPage } from "./features/frame/missing-page.js";
 import { Hall, RoundTablePage } from "./pages/round-table-page.js";
 

@@ -1,5 +1,5 @@
-import { boardSituation } from "../../../clients/web/src/features/breakout/board-situation.js";
-import { breakoutOf } from "../../../clients/web/src/features/breakout/breakout-state.js";
+import { boardSituation } from "../../../clients/web/src/features/breakout/board/board-situation.js";
+import { breakoutOf } from "../../../clients/web/src/features/breakout/state/breakout-state.js";
 import { nextItem, nextStep, type Situation } from "../../../clients/web/src/features/chair/next-step.js";
 import { possibleSteps, possibleWriting } from "../../../clients/web/src/features/chair/possible-steps.js";
 import { isUndecided, isWithGroup } from "../../../clients/web/src/features/chair/questions.js";

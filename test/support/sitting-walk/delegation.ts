@@ -1,4 +1,4 @@
-import { breakoutOf } from "../../../clients/web/src/features/breakout/breakout-state.js";
+import { breakoutOf } from "../../../clients/web/src/features/breakout/state/breakout-state.js";
 import * as facts from "../../../clients/web/src/features/delegation/asked-facts.js";
 import { type Asked, whatIsAsked } from "../../../clients/web/src/features/delegation/asked.js";
 import { currentBallots, currentItem, viewerIn } from "../../../clients/web/src/features/delegation/viewer.js";

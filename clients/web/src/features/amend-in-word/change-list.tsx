@@ -1,6 +1,6 @@
 import { useEffect, useRef } from "react";
 import { t } from "../../messages/messages.js";
-import { enumLabel } from "../../parts/action.js";
+import { enumLabel } from "../../parts/forms/action.js";
 import { ChangeRow } from "./change-row.js";
 import type { Comparison } from "./comparison.js";
 import type { Review } from "./use-review.js";

@@ -1,7 +1,7 @@
 import { useRef, useState } from "react";
 import { ProposeFromWordDocument } from "../../api/generated/amend-in-word.js";
-import { idempotencyKey, useAction } from "../../parts/action.js";
-import { useUpload } from "../../parts/use-upload.js";
+import { idempotencyKey, useAction } from "../../parts/forms/action.js";
+import { useUpload } from "../../parts/files/use-upload.js";
 import type { Comparison, FileChange } from "./comparison.js";
 
 export type Review = ReturnType<typeof useReview>;

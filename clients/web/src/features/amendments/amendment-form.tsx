@@ -1,12 +1,12 @@
 import { type FormEvent, type ReactNode, useState } from "react";
 import { DelegateProposeAmendmentDocument } from "../../api/generated/delegate.js";
 import { locale, t } from "../../messages/messages.js";
-import { enumLabel, useAction } from "../../parts/action.js";
+import { enumLabel, useAction } from "../../parts/forms/action.js";
 import { useApp } from "../../parts/app-context.js";
 import { Icon } from "../../parts/icon.js";
 import { Problem } from "../../parts/problem.js";
-import { Select } from "../../parts/select.js";
-import { useDraft } from "../../parts/use-draft.js";
+import { Select } from "../../parts/forms/select.js";
+import { useDraft } from "../../parts/forms/use-draft.js";
 import { AmendmentPart } from "./amendment-part.js";
 import { draftNameOf, type Part, targetOf, wordingBefore } from "./parts.js";
 import { showRevision } from "../../parts/text/revised-meanwhile.js";

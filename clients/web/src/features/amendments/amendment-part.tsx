@@ -1,7 +1,7 @@
 import { useId, useState } from "react";
 import { locale, t } from "../../messages/messages.js";
-import { LimitedInput, LimitedTextarea } from "../../parts/limited-field.js";
-import { type DraftField, useDraft } from "../../parts/use-draft.js";
+import { LimitedInput, LimitedTextarea } from "../../parts/forms/limited-field.js";
+import { type DraftField, useDraft } from "../../parts/forms/use-draft.js";
 import { Difference, RevisedMeanwhile } from "../../parts/text/revised-meanwhile.js";
 import type { Text } from "../delegation/text-query.js";
 import type { Locale } from "../../api/generated/types.js";

@@ -1,8 +1,8 @@
 import { useState } from "react";
 import { DelegateDisownAmendmentDocument } from "../../api/generated/disowning.js";
 import { t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
-import { Confirmation } from "../../parts/confirmation.js";
+import { useAction } from "../../parts/forms/action.js";
+import { Confirmation } from "../../parts/forms/confirmation.js";
 import { nameOf } from "../../parts/names.js";
 import type { Text } from "../delegation/text-query.js";
 import { maySpeakForDelegation, type Viewer } from "../delegation/viewer.js";

@@ -3,11 +3,11 @@ import { useEffect } from "react";
 import { ArrangementDocument, ArrangeMeetingsDocument } from "../../api/generated/bilaterals.js";
 import type { ArrangementFieldsFragment } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
+import { useAction } from "../../parts/forms/action.js";
 import { AnchorHeading } from "../../parts/anchor-heading.js";
 import { useTimes } from "../../parts/app-context.js";
 import { Problem } from "../../parts/problem.js";
-import { useQuery } from "../../parts/use-query.js";
+import { useQuery } from "../../parts/requests/use-query.js";
 
 interface ArrangementProps {
   readonly conferenceId: string;

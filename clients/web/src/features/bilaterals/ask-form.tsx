@@ -1,10 +1,10 @@
 import { useState } from "react";
 import { AskToMeetDocument, BilateralDelegationsDocument } from "../../api/generated/bilaterals.js";
 import { locale, t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
+import { useAction } from "../../parts/forms/action.js";
 import { nameOf, searchable, sortByName } from "../../parts/names.js";
 import { Problem } from "../../parts/problem.js";
-import { useQuery } from "../../parts/use-query.js";
+import { useQuery } from "../../parts/requests/use-query.js";
 
 /** The number of delegations that a search shows. */
 const SHOWN = 6;

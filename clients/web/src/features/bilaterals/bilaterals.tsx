@@ -7,14 +7,14 @@ import {
 } from "../../api/generated/bilaterals.js";
 import type { BilateralsQuery } from "../../api/generated/types.js";
 import { locale, t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
+import { useAction } from "../../parts/forms/action.js";
 import { AnchorHeading } from "../../parts/anchor-heading.js";
 import { useTimes } from "../../parts/app-context.js";
-import { Confirmation } from "../../parts/confirmation.js";
+import { Confirmation } from "../../parts/forms/confirmation.js";
 import { nameOf, sortByName } from "../../parts/names.js";
 import { Problem } from "../../parts/problem.js";
 import { useNow } from "../../parts/use-now.js";
-import { useQuery } from "../../parts/use-query.js";
+import { useQuery } from "../../parts/requests/use-query.js";
 import { AskForm } from "./ask-form.js";
 
 type Request = NonNullable<NonNullable<BilateralsQuery["conference"]>["bilateralRequests"]>[number];

@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from "react";
 import { t } from "../../messages/messages.js";
-import type { Outcome } from "../../parts/action.js";
-import { type Closable, FormDialog } from "../../parts/form-dialog.js";
+import type { Outcome } from "../../parts/forms/action.js";
+import { type Closable, FormDialog } from "../../parts/forms/form-dialog.js";
 import { nameOf } from "../../parts/names.js";
 import { useDelegationField } from "./delegation-field.js";
 import { useRoundTable } from "./round-table-context.js";

@@ -1,6 +1,6 @@
 import { type ReactNode, useLayoutEffect, useRef, useState } from "react";
 import { Menu } from "../../parts/menu.js";
-import { StepButton } from "../../parts/step-button.js";
+import { StepButton } from "../../parts/forms/step-button.js";
 import { useUndo } from "./undo.js";
 
 interface NextButtonProps {

@@ -1,6 +1,6 @@
 import { FacilitatorRuleOnAmendmentDocument } from "../../api/generated/facilitator-actions.js";
-import { useAction } from "../../parts/action.js";
-import { ReasonDialog } from "../../parts/reason-dialog.js";
+import { useAction } from "../../parts/forms/action.js";
+import { ReasonDialog } from "../../parts/forms/reason-dialog.js";
 import { t } from "../../messages/messages.js";
 import type { Amendment } from "./types.js";
 

@@ -1,6 +1,6 @@
 import type { ComponentProps } from "react";
 import { t } from "../../messages/messages.js";
-import { Dialog } from "../../parts/dialog.js";
+import { Dialog } from "../../parts/forms/dialog.js";
 
 /** A dialog that sends nothing itself. */
 export function PlainDialog(props: Omit<ComponentProps<typeof Dialog>, "actions">) {

@@ -1,7 +1,7 @@
 import { FacilitatorRuleOnPointOfOrderDocument } from "../../api/generated/facilitator-actions.js";
 import { t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
-import { ReasonDialog } from "../../parts/reason-dialog.js";
+import { useAction } from "../../parts/forms/action.js";
+import { ReasonDialog } from "../../parts/forms/reason-dialog.js";
 
 interface RulingDialogProps {
   readonly interventionId: string;

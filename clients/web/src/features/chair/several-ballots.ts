@@ -1,8 +1,8 @@
 /** Sends one step for several ballots, so that a second press finishes the rest and does nothing twice. */
 import { StepCloseBallotDocument, StepDeclareDecisionDocument } from "../../api/generated/several-ballots.js";
 import type { BallotState } from "../../api/generated/types.js";
-import type { Outcome } from "../../parts/action.js";
-import type { Send } from "../../parts/use-send.js";
+import type { Outcome } from "../../parts/forms/action.js";
+import type { Send } from "../../parts/forms/use-send.js";
 
 type Sent = Promise<Outcome<unknown>>;
 

@@ -1,4 +1,4 @@
-import { isHearingRegions } from "../../parts/rests-on-cards.js";
+import { isHearingRegions } from "../../parts/round-table/rests-on-cards.js";
 import { openAmendments } from "../../parts/text/voting-order.js";
 import { afterObjection } from "./disagreement.js";
 import { nextItem, type Situation, type Step } from "./next-step.js";

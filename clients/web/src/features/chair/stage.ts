@@ -1,4 +1,4 @@
-import { isHearingRegions } from "../../parts/rests-on-cards.js";
+import { isHearingRegions } from "../../parts/round-table/rests-on-cards.js";
 import { openAmendments } from "../../parts/text/voting-order.js";
 import type { BreakoutSituation, Situation } from "./next-step.js";
 import { isUndecided } from "./questions.js";

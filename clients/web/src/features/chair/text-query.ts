@@ -1,7 +1,7 @@
 import { FacilitatorTextDocument } from "../../api/generated/facilitator.js";
 import { ofText, ofType } from "../../live/event-subjects.js";
 import { locale } from "../../messages/messages.js";
-import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
+import { useRoundTableQuery } from "../../parts/requests/use-round-table-query.js";
 
 export { decidedAmendments, isOpen, openAmendments, numberOf } from "../../parts/text/voting-order.js";
 export { ballotToRepeat } from "./questions.js";

@@ -1,6 +1,6 @@
 import { createContext, type ReactNode, use, useCallback, useEffect, useMemo, useState } from "react";
 import { t } from "../../messages/messages.js";
-import type { Outcome } from "../../parts/action.js";
+import type { Outcome } from "../../parts/forms/action.js";
 
 const SECONDS = 10;
 const SECONDS_OF_REFUSAL = 30;

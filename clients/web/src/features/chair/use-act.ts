@@ -1,6 +1,6 @@
 import type { AnyVariables, TypedDocumentNode } from "urql";
-import type { SuccessOf } from "../../parts/action.js";
-import { type Send, useSend } from "../../parts/use-send.js";
+import type { SuccessOf } from "../../parts/forms/action.js";
+import { type Send, useSend } from "../../parts/forms/use-send.js";
 import { useReportChange, useUndo } from "./undo.js";
 
 /** Resolves to null if the mutation has failed. */

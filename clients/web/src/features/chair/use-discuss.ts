@@ -6,7 +6,7 @@ import {
 } from "../../api/generated/facilitator-actions.js";
 import { FacilitatorOpenParagraphsDocument } from "../../api/generated/facilitator.js";
 import { queryServer } from "../../live/repeated-queries.js";
-import type { Outcome } from "../../parts/action.js";
+import type { Outcome } from "../../parts/forms/action.js";
 import { useApp } from "../../parts/app-context.js";
 import { focusedText } from "../../parts/text/focus.js";
 import { useProgress } from "./progress.js";

@@ -1,6 +1,6 @@
 import { type ComponentType, type Context, type ReactNode, use, useEffect } from "react";
-import { useDialogs } from "../../parts/dialog.js";
-import type { Closable } from "../../parts/form-dialog.js";
+import { useDialogs } from "../../parts/forms/dialog.js";
+import type { Closable } from "../../parts/forms/form-dialog.js";
 
 type OpenDialog = ReturnType<typeof useDialogs>;
 type Opening = <Props>(ActionDialog: ComponentType<Props & Closable>, props: Props) => () => void;

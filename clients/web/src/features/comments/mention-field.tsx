@@ -1,7 +1,7 @@
 import { type KeyboardEvent, useLayoutEffect, useRef, useState } from "react";
 import { CommentsMentionNamesDocument } from "../../api/generated/comments.js";
 import { t } from "../../messages/messages.js";
-import { useQuery } from "../../parts/use-query.js";
+import { useQuery } from "../../parts/requests/use-query.js";
 import { useDiscussion } from "./discussion.js";
 import { matchingNames } from "./matching-names.js";
 

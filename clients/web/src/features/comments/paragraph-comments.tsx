@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from "react";
 import { t } from "../../messages/messages.js";
 import { UnreadMark } from "../unread/unread-mark.js";
-import { useDraft } from "../../parts/use-draft.js";
+import { useDraft } from "../../parts/forms/use-draft.js";
 import { paragraphDraft, ParagraphForm, quoteDraft } from "./comment-forms.js";
 import { tabStops } from "../../parts/text/tab-stops.js";
 import { useDiscussion } from "./discussion.js";

@@ -2,17 +2,17 @@ import { type ReactNode, useEffect, useRef, useState } from "react";
 import { CommentsSupportDocument, CommentsWithdrawDocument } from "../../api/generated/comments.js";
 import { list } from "../../messages/formats.js";
 import { locale as pageLocale, t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
+import { useAction } from "../../parts/forms/action.js";
 import { useTimes } from "../../parts/app-context.js";
 import { Icon } from "../../parts/icon.js";
 import { Problem } from "../../parts/problem.js";
-import { UnsentWords } from "../../parts/unsent-words.js";
-import { useDraft } from "../../parts/use-draft.js";
+import { UnsentWords } from "../../parts/forms/unsent-words.js";
+import { useDraft } from "../../parts/forms/use-draft.js";
 import { attributesOf, Label, useTranslated } from "../translation/translated.js";
 import { editDraft, EditForm } from "./comment-forms.js";
 import { useDiscussion } from "./discussion.js";
 import { anchorStateOf, type Comment, cutAt } from "./threads.js";
-import { Confirmation } from "../../parts/confirmation.js";
+import { Confirmation } from "../../parts/forms/confirmation.js";
 
 /** More supporters are only counted. */
 const MOST_NAMES = 4;

@@ -1,7 +1,7 @@
 import { useSyncExternalStore } from "react";
 import { t } from "../../messages/messages.js";
 import { useApp } from "../../parts/app-context.js";
-import { Loading } from "../../parts/loading.js";
+import { Loading } from "../../parts/frame/loading.js";
 import { paragraphDraft, ParagraphForm, TextForm } from "./comment-forms.js";
 import { useDiscussion } from "./discussion.js";
 import { Threads } from "./thread.js";

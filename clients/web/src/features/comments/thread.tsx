@@ -1,11 +1,11 @@
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { CommentsReopenDocument, CommentsResolveDocument } from "../../api/generated/comments.js";
 import { t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
+import { useAction } from "../../parts/forms/action.js";
 import { Icon } from "../../parts/icon.js";
 import { Problem } from "../../parts/problem.js";
 import { UnreadMark } from "../unread/unread-mark.js";
-import { useDraft, useIsWriting } from "../../parts/use-draft.js";
+import { useDraft, useIsWriting } from "../../parts/forms/use-draft.js";
 import { editDraft, ReplyForm, replyDraft } from "./comment-forms.js";
 import { useDiscussion } from "./discussion.js";
 import { ActionButton, nameOfAuthor, Remark } from "./remark.js";

@@ -1,6 +1,6 @@
 import type { ConsultationState } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
-import { enumLabel } from "../../parts/action.js";
+import { enumLabel } from "../../parts/forms/action.js";
 import { useTimes } from "../../parts/app-context.js";
 
 interface HeadingProps {

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import type { CorrectableFragment } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
-import { useDialogs } from "../../parts/dialog.js";
+import { useDialogs } from "../../parts/forms/dialog.js";
 import { nameOf } from "../../parts/names.js";
 import { numberOf } from "../../parts/text/voting-order.js";
 import { WordingDialog } from "./lazy-dialogs.js";

@@ -1,10 +1,10 @@
 import { useState } from "react";
 import type { Locale } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
-import { LimitedTextarea } from "../../parts/limited-field.js";
+import { LimitedTextarea } from "../../parts/forms/limited-field.js";
 import { Difference, RevisedMeanwhile } from "../../parts/text/revised-meanwhile.js";
 import { typedLanguage } from "../../parts/text/typed-language.js";
-import type { DraftField } from "../../parts/use-draft.js";
+import type { DraftField } from "../../parts/forms/use-draft.js";
 import { useFormattedPaste } from "../pasting/use-formatted-paste.js";
 import { HyphenNotes } from "../reading/hyphen-notes.js";
 

@@ -7,13 +7,13 @@ import {
 import type { ParagraphLevel, TextToCorrectQuery } from "../../api/generated/types.js";
 import { ofText } from "../../live/event-subjects.js";
 import { t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
-import { type Closable, FormDialog } from "../../parts/form-dialog.js";
+import { useAction } from "../../parts/forms/action.js";
+import { type Closable, FormDialog } from "../../parts/forms/form-dialog.js";
 import { Problem } from "../../parts/problem.js";
-import { Select } from "../../parts/select.js";
-import { useDraft } from "../../parts/use-draft.js";
+import { Select } from "../../parts/forms/select.js";
+import { useDraft } from "../../parts/forms/use-draft.js";
 import { useHeld } from "../../parts/use-held.js";
-import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
+import { useRoundTableQuery } from "../../parts/requests/use-round-table-query.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { useReportChange } from "../chair/undo.js";
 import { CorrectedField, showRevisionInDialog } from "./corrected-field.js";

@@ -1,7 +1,7 @@
 import { CorrectOpenAmendmentDocument } from "../../api/generated/corrections.js";
 import { t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
-import { type Closable, FormDialog } from "../../parts/form-dialog.js";
+import { useAction } from "../../parts/forms/action.js";
+import { type Closable, FormDialog } from "../../parts/forms/form-dialog.js";
 import { nameOf } from "../../parts/names.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { numberOf } from "../../parts/text/voting-order.js";

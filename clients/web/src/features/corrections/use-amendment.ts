@@ -2,8 +2,8 @@ import { AmendmentToCorrectDocument } from "../../api/generated/corrections.js";
 import type { AmendmentToCorrectQuery } from "../../api/generated/types.js";
 import { ofText } from "../../live/event-subjects.js";
 import { locale } from "../../messages/messages.js";
-import type { Closable } from "../../parts/form-dialog.js";
-import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
+import type { Closable } from "../../parts/forms/form-dialog.js";
+import { useRoundTableQuery } from "../../parts/requests/use-round-table-query.js";
 
 export type Amendment = NonNullable<AmendmentToCorrectQuery["amendment"]>;
 

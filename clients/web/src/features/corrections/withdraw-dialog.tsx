@@ -1,8 +1,8 @@
 import { WithdrawOpenAmendmentDocument } from "../../api/generated/corrections.js";
 import type { CorrectableFragment } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
-import { type Closable, FormDialog } from "../../parts/form-dialog.js";
+import { useAction } from "../../parts/forms/action.js";
+import { type Closable, FormDialog } from "../../parts/forms/form-dialog.js";
 import { nameOf } from "../../parts/names.js";
 import { numberOf } from "../../parts/text/voting-order.js";
 

@@ -1,11 +1,11 @@
 import { CorrectOpenAmendmentDocument } from "../../api/generated/corrections.js";
 import { t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
+import { useAction } from "../../parts/forms/action.js";
 import { useApp } from "../../parts/app-context.js";
-import { type Closable, FormDialog } from "../../parts/form-dialog.js";
+import { type Closable, FormDialog } from "../../parts/forms/form-dialog.js";
 import { nameOf } from "../../parts/names.js";
 import { numberOf } from "../../parts/text/voting-order.js";
-import { useDraft } from "../../parts/use-draft.js";
+import { useDraft } from "../../parts/forms/use-draft.js";
 import { CorrectedField, showRevisionInDialog } from "./corrected-field.js";
 import { LoadingDialog } from "./loading-dialog.js";
 import { type Amendment, type AmendmentDialogProps, useAmendment } from "./use-amendment.js";

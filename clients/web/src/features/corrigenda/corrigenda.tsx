@@ -2,9 +2,9 @@ import "./corrigenda.css";
 import type { ReactNode } from "react";
 import type { CorrigendumFieldsFragment } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
-import { enumLabel } from "../../parts/action.js";
+import { enumLabel } from "../../parts/forms/action.js";
 import { Pieces } from "../../parts/text/pieces.js";
-import { writtenIn } from "../../parts/written-in.js";
+import { writtenIn } from "../../parts/languages/written-in.js";
 import { aroundChanges } from "../../parts/text/around-changes.js";
 
 /** Like all symbols, it is the same in every language. */

@@ -1,8 +1,8 @@
 import { CorrigendumConfirmDocument, CorrigendumWithdrawDocument } from "../../api/generated/corrigendum-desk.js";
 import type { CorrigendumDeskFieldsFragment, Locale } from "../../api/generated/types.js";
 import { locale, t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
-import { useDialogs } from "../../parts/dialog.js";
+import { useAction } from "../../parts/forms/action.js";
+import { useDialogs } from "../../parts/forms/dialog.js";
 import { Problem } from "../../parts/problem.js";
 import { AddPersonLink } from "./add-person-link.js";
 import { Corrigendum } from "./corrigenda.js";

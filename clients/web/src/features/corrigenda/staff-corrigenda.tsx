@@ -1,7 +1,7 @@
 import { CorrigendumDeskDocument } from "../../api/generated/corrigendum-desk.js";
 import type { Locale } from "../../api/generated/types.js";
-import { Loading } from "../../parts/loading.js";
-import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
+import { Loading } from "../../parts/frame/loading.js";
+import { useRoundTableQuery } from "../../parts/requests/use-round-table-query.js";
 import { CorrigendumDesk } from "./corrigendum-desk.js";
 import { TextCorrigenda, changesCorrigenda } from "./text-corrigenda.js";
 import { withErrorBoundary } from "../../parts/error-boundary.js";

@@ -2,8 +2,8 @@ import { TextCorrigendaDocument } from "../../api/generated/corrigenda.js";
 import { ofText } from "../../live/event-subjects.js";
 import { LONG_SPREAD } from "../../live/round-table-feed.js";
 import { t } from "../../messages/messages.js";
-import { Loading } from "../../parts/loading.js";
-import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
+import { Loading } from "../../parts/frame/loading.js";
+import { useRoundTableQuery } from "../../parts/requests/use-round-table-query.js";
 import { Corrigenda, Corrigendum } from "./corrigenda.js";
 import { withErrorBoundary } from "../../parts/error-boundary.js";
 

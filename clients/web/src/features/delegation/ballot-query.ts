@@ -10,8 +10,8 @@ import { LONG_SPREAD } from "../../live/round-table-feed.js";
 import { ask, Store } from "../../live/stores.js";
 import { locale } from "../../messages/messages.js";
 import { useApp, useFeed, useFeedState } from "../../parts/app-context.js";
-import { useQuery } from "../../parts/use-query.js";
-import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
+import { useQuery } from "../../parts/requests/use-query.js";
+import { useRoundTableQuery } from "../../parts/requests/use-round-table-query.js";
 import type { Ballot } from "./viewer.js";
 
 /** Minimum time between two queries for the delegation's own secret vote while others are voting, in milliseconds. */

@@ -2,7 +2,7 @@ import type { DelegateTextQuery } from "../../api/generated/types.js";
 import { DelegateTextDocument } from "../../api/generated/delegate.js";
 import { isOfDraftingGroup, textIdOf } from "../../live/event-subjects.js";
 import { LONG_SPREAD } from "../../live/round-table-feed.js";
-import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
+import { useRoundTableQuery } from "../../parts/requests/use-round-table-query.js";
 import { locale } from "../../messages/messages.js";
 
 export type Text = NonNullable<DelegateTextQuery["recommendation"]>;

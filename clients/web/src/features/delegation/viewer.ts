@@ -1,7 +1,7 @@
 import type { DelegateBallotQuery, DelegateRoundTableQuery } from "../../api/generated/types.js";
 import type { Key } from "../../messages/messages.js";
 import { type JointBallot, jointBallots } from "../../parts/ballot/joint-ballots.js";
-import { hasReportAfterBallots } from "../../parts/rests-on-cards.js";
+import { hasReportAfterBallots } from "../../parts/round-table/rests-on-cards.js";
 import { focusedText } from "../../parts/text/focus.js";
 
 export type RoundTable = NonNullable<DelegateRoundTableQuery["roundTable"]>;

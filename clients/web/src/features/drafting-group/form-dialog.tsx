@@ -5,11 +5,11 @@ import {
   FacilitatorFormDraftingGroupDocument,
 } from "../../api/generated/drafting-groups.js";
 import { t } from "../../messages/messages.js";
-import { idempotencyKey, useAction } from "../../parts/action.js";
-import { Dialog } from "../../parts/dialog.js";
+import { idempotencyKey, useAction } from "../../parts/forms/action.js";
+import { Dialog } from "../../parts/forms/dialog.js";
 import { nameOf } from "../../parts/names.js";
 import { Problem } from "../../parts/problem.js";
-import { useQuery } from "../../parts/use-query.js";
+import { useQuery } from "../../parts/requests/use-query.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 
 /** The dialog in which the chair gives a text to some delegations. */

@@ -6,11 +6,11 @@ import type { DraftingGroupFieldsFragment as Group } from "../../api/generated/t
 import { isOfDraftingGroup } from "../../live/event-subjects.js";
 import { list } from "../../messages/formats.js";
 import { locale, t } from "../../messages/messages.js";
-import { Loading } from "../../parts/loading.js";
+import { Loading } from "../../parts/frame/loading.js";
 import { nameOf } from "../../parts/names.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { SHORT_SPREAD } from "../../live/round-table-feed.js";
-import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
+import { useRoundTableQuery } from "../../parts/requests/use-round-table-query.js";
 import { ReturnDialog } from "./return-dialog.js";
 import { withErrorBoundary } from "../../parts/error-boundary.js";
 

@@ -1,12 +1,12 @@
 import { useState } from "react";
 import { DraftingEnterAmendmentDocument, DraftingWithdrawAmendmentDocument } from "../../api/generated/drafting.js";
 import { locale, t } from "../../messages/messages.js";
-import { enumLabel, useAction } from "../../parts/action.js";
+import { enumLabel, useAction } from "../../parts/forms/action.js";
 import { Problem } from "../../parts/problem.js";
-import { type DraftField, useDraft } from "../../parts/use-draft.js";
+import { type DraftField, useDraft } from "../../parts/forms/use-draft.js";
 import { useHeld } from "../../parts/use-held.js";
-import { type Closable, FormDialog } from "../../parts/form-dialog.js";
-import { useSend } from "../../parts/use-send.js";
+import { type Closable, FormDialog } from "../../parts/forms/form-dialog.js";
+import { useSend } from "../../parts/forms/use-send.js";
 import { useDelegationField } from "../chair/delegation-field.js";
 import { useReportChange } from "../chair/undo.js";
 import { useDesk } from "./chair-context.js";

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { t } from "../../messages/messages.js";
-import { Loading } from "../../parts/loading.js";
-import { useDraft } from "../../parts/use-draft.js";
+import { Loading } from "../../parts/frame/loading.js";
+import { useDraft } from "../../parts/forms/use-draft.js";
 import { ParagraphForm, quoteDraft } from "../comments/comment-forms.js";
 import { useDiscussion } from "../comments/discussion.js";
 import { selectedWords } from "../comments/selection.js";

@@ -3,7 +3,7 @@ import { type ReactNode, useEffect, useRef } from "react";
 import { t } from "../../messages/messages.js";
 import { Corrected } from "../../parts/text/corrected.js";
 import { useHeld } from "../../parts/use-held.js";
-import { useIsWriting } from "../../parts/use-draft.js";
+import { useIsWriting } from "../../parts/forms/use-draft.js";
 import { paragraphDraft } from "../comments/comment-forms.js";
 import { selectedWords } from "../comments/selection.js";
 import { useView } from "../delegation/place.js";

@@ -4,7 +4,7 @@ import type { Stance } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
 import { Mark } from "../../parts/ballot/mark.js";
 import { Problem } from "../../parts/problem.js";
-import { useSend } from "../../parts/use-send.js";
+import { useSend } from "../../parts/forms/use-send.js";
 import { EnteredByStaff } from "../amendments/entered-by-staff.js";
 import { maySpeakForDelegation, type Viewer } from "../delegation/viewer.js";
 import { type TextStore, unlessShown, untilShown } from "./use-drafting.js";

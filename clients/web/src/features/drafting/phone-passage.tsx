@@ -10,7 +10,7 @@ import { commentsIn } from "../comments/threads.js";
 import { Icon } from "../../parts/icon.js";
 import { Corrected } from "../../parts/text/corrected.js";
 import { UnreadMark } from "../unread/unread-mark.js";
-import { useDraft } from "../../parts/use-draft.js";
+import { useDraft } from "../../parts/forms/use-draft.js";
 import { useView } from "../delegation/place.js";
 import { maySpeakForDelegation, type Viewer } from "../delegation/viewer.js";
 import { PassageState } from "./brackets.js";

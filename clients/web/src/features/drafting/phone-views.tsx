@@ -1,6 +1,6 @@
 import { useEffect } from "react";
 import { t } from "../../messages/messages.js";
-import { Loading } from "../../parts/loading.js";
+import { Loading } from "../../parts/frame/loading.js";
 import { AmendmentForm } from "../amendments/lazy-amendment-form.js";
 import { useView, type View } from "../delegation/place.js";
 import { useText } from "../delegation/text-query.js";

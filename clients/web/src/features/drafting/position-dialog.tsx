@@ -1,10 +1,10 @@
 import { useState } from "react";
 import { DraftingTakePositionDocument } from "../../api/generated/drafting.js";
 import { t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
+import { useAction } from "../../parts/forms/action.js";
 import { nameOf } from "../../parts/names.js";
-import { type Closable, FormDialog } from "../../parts/form-dialog.js";
-import { useSend } from "../../parts/use-send.js";
+import { type Closable, FormDialog } from "../../parts/forms/form-dialog.js";
+import { useSend } from "../../parts/forms/use-send.js";
 import { useDelegationField } from "../chair/delegation-field.js";
 import { useReportChange } from "../chair/undo.js";
 import { useDesk } from "./chair-context.js";

@@ -1,5 +1,5 @@
 import type { Locale } from "../../api/generated/types.js";
-import { writtenIn } from "../../parts/written-in.js";
+import { writtenIn } from "../../parts/languages/written-in.js";
 import type { HallLanguage } from "../hall/hall-languages.js";
 import { OutdatedWords } from "../hall/outdated-words.js";
 import { Line } from "./brackets.js";

@@ -8,9 +8,9 @@ import {
 import { FacilitatorFocusParagraphDocument } from "../../api/generated/facilitator-actions.js";
 import { forgetKey } from "../../api/send-with-key.js";
 import { t } from "../../messages/messages.js";
-import { idempotencyKey, type Outcome } from "../../parts/action.js";
+import { idempotencyKey, type Outcome } from "../../parts/forms/action.js";
 import { useFeed } from "../../parts/app-context.js";
-import { useSend } from "../../parts/use-send.js";
+import { useSend } from "../../parts/forms/use-send.js";
 import { useReportChange } from "../chair/undo.js";
 import type { Desk } from "./chair-context.js";
 import { nextPassage } from "./drafting-step.js";

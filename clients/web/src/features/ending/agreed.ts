@@ -1,7 +1,7 @@
 import { isForListening } from "../../../../../common/programme.js";
 import type { EndingQuery } from "../../api/generated/types.js";
 import { t, type Values } from "../../messages/messages.js";
-import type { Key } from "../../parts/action.js";
+import type { Key } from "../../parts/forms/action.js";
 
 type RoundTable = NonNullable<EndingQuery["roundTable"]>;
 export type Text = RoundTable["recommendations"][number];

@@ -4,7 +4,7 @@ import type { AdoptedWordingFragment } from "../../api/generated/types.js";
 import { number } from "../../messages/formats.js";
 import { locale, t } from "../../messages/messages.js";
 import { ParagraphLine } from "../../parts/text/paragraph-line.js";
-import { isLong } from "../../parts/topic-title.js";
+import { isLong } from "../../parts/round-table/topic-title.js";
 import { Marks } from "../translation/marks.js";
 import type { Agreed, Ranking, Titled } from "./agreed.js";
 

@@ -4,7 +4,7 @@ import type { Locale } from "../../api/generated/types.js";
 import { ofType } from "../../live/event-subjects.js";
 import { SHORT_SPREAD } from "../../live/round-table-feed.js";
 import { locale, t } from "../../messages/messages.js";
-import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
+import { useRoundTableQuery } from "../../parts/requests/use-round-table-query.js";
 import { type Agreed, agreedAt, type Text, type Translate } from "./agreed.js";
 
 /** A text with up to so many paragraphs is shown whole. */

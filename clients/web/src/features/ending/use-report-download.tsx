@@ -5,11 +5,11 @@ import type { Locale } from "../../api/generated/types.js";
 import { queryServer } from "../../live/repeated-queries.js";
 import { comma } from "../../messages/formats.js";
 import { locale, LOCALES, t } from "../../messages/messages.js";
-import { enumLabel } from "../../parts/action.js";
+import { enumLabel } from "../../parts/forms/action.js";
 import { useApp } from "../../parts/app-context.js";
-import { saveResponse } from "../../parts/save-response.js";
-import { Select } from "../../parts/select.js";
-import { useQuery } from "../../parts/use-query.js";
+import { saveResponse } from "../../parts/files/save-response.js";
+import { Select } from "../../parts/forms/select.js";
+import { useQuery } from "../../parts/requests/use-query.js";
 
 export interface ReportDownload {
   readonly label: string;

@@ -1,8 +1,8 @@
 import { useState } from "react";
 import { DiscussionFilesDocument } from "../../api/generated/files.js";
 import { locale, t } from "../../messages/messages.js";
-import { Loading } from "../../parts/loading.js";
-import { useQuery } from "../../parts/use-query.js";
+import { Loading } from "../../parts/frame/loading.js";
+import { useQuery } from "../../parts/requests/use-query.js";
 import { Downloads } from "./downloads.js";
 import { withErrorBoundary } from "../../parts/error-boundary.js";
 

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import type { FileFormat } from "../../api/generated/types.js";
 import { Problem } from "../../parts/problem.js";
-import { useDownload } from "../../parts/use-download.js";
+import { useDownload } from "../../parts/files/use-download.js";
 
 interface DownloadButtonProps {
   /** The formats of one document. Without any, there is no button. */

@@ -2,7 +2,7 @@ import "./files.css";
 import type { FileFormat, FileKind } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
 import { Problem } from "../../parts/problem.js";
-import { useDownload } from "../../parts/use-download.js";
+import { useDownload } from "../../parts/files/use-download.js";
 
 interface DownloadsProps {
   readonly kind: FileKind;

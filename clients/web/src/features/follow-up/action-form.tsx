@@ -1,10 +1,10 @@
 import { type FormEvent, useEffect } from "react";
 import { DelegateChangeActionDocument, DelegatePlanActionDocument } from "../../api/generated/follow-up.js";
 import { t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
-import { LimitedInput, LimitedTextarea } from "../../parts/limited-field.js";
+import { useAction } from "../../parts/forms/action.js";
+import { LimitedInput, LimitedTextarea } from "../../parts/forms/limited-field.js";
 import { Problem } from "../../parts/problem.js";
-import { type DraftField, useDraft } from "../../parts/use-draft.js";
+import { type DraftField, useDraft } from "../../parts/forms/use-draft.js";
 import { Difference, showRevision } from "../../parts/text/revised-meanwhile.js";
 import { ActionDetails } from "./action-text.js";
 import type { Action } from "./types.js";

@@ -1,6 +1,6 @@
 import { useState } from "react";
 import { t } from "../../messages/messages.js";
-import { useDraft } from "../../parts/use-draft.js";
+import { useDraft } from "../../parts/forms/use-draft.js";
 import { markOf } from "../corrigenda/corrigenda.js";
 import { ActionForm } from "./action-form.js";
 import { ConclusionDetails } from "./conclusion-details.js";

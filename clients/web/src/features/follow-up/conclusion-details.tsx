@@ -1,9 +1,9 @@
 import { useState } from "react";
 import { ConclusionDetailsDocument } from "../../api/generated/follow-up.js";
 import { locale, t } from "../../messages/messages.js";
-import { Loading } from "../../parts/loading.js";
+import { Loading } from "../../parts/frame/loading.js";
 import { Paragraphs } from "../../parts/text/paragraphs.js";
-import { useQuery } from "../../parts/use-query.js";
+import { useQuery } from "../../parts/requests/use-query.js";
 import { Corrigenda } from "../corrigenda/corrigenda.js";
 import { Marks } from "../translation/marks.js";
 import { ActionText } from "./action-text.js";

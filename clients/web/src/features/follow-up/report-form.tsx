@@ -2,10 +2,10 @@ import type { FormEvent } from "react";
 import { DelegateReportProgressDocument } from "../../api/generated/follow-up.js";
 import type { ReportAudience, ReportedStatus } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
-import { enumLabel, useAction } from "../../parts/action.js";
-import { LimitedTextarea } from "../../parts/limited-field.js";
+import { enumLabel, useAction } from "../../parts/forms/action.js";
+import { LimitedTextarea } from "../../parts/forms/limited-field.js";
 import { Problem } from "../../parts/problem.js";
-import { useDraft } from "../../parts/use-draft.js";
+import { useDraft } from "../../parts/forms/use-draft.js";
 import type { Action } from "./types.js";
 
 const STATUSES: readonly ReportedStatus[] = ["IN_PROGRESS", "DONE", "DROPPED"];

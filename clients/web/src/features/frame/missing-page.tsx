@@ -2,7 +2,7 @@ import type { CombinedError } from "urql";
 import { Link } from "wouter";
 import { type Key, t } from "../../messages/messages.js";
 import { causeOf } from "../../parts/failure.js";
-import { PageLoading } from "../../parts/page-loading.js";
+import { PageLoading } from "../../parts/frame/page-loading.js";
 import { PageStrip } from "./page-strip.js";
 
 interface MissingPageProps {

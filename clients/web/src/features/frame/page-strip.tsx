@@ -7,9 +7,9 @@ import { type DeskNavigationProps, GroupLinks, PageLinks } from "./desk-navigati
 import { deskGroups, findDeskPage } from "./desk-pages.js";
 import type { Guide } from "../../parts/guides.js";
 import { Icon } from "../../parts/icon.js";
-import { AccountMenu } from "../../parts/status-strip.js";
-import { Strip } from "../../parts/strip.js";
-import { useQuery } from "../../parts/use-query.js";
+import { AccountMenu } from "../../parts/frame/status-strip.js";
+import { Strip } from "../../parts/frame/strip.js";
+import { useQuery } from "../../parts/requests/use-query.js";
 import { CallsElsewhere } from "../moving/calls-elsewhere.js";
 import { Bell } from "../notices/bell.js";
 

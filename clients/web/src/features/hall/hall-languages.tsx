@@ -1,8 +1,8 @@
 import { type I18n, setupI18n } from "@lingui/core";
 import { createContext, type CSSProperties, use, useEffect, useState } from "react";
-import type { Key } from "../../parts/action.js";
+import type { Key } from "../../parts/forms/action.js";
 import { nameOf } from "../../parts/names.js";
-import { useDelegationNames } from "../../parts/use-delegation-names.js";
+import { useDelegationNames } from "../../parts/round-table/use-delegation-names.js";
 import { isRightToLeft, type Language, language, messagesIn, TAGS, type Values } from "../../messages/messages.js";
 import type { HallRoundTable } from "./types.js";
 

@@ -2,8 +2,8 @@ import { JoiningAdmitDocument, JoiningUndoDocument } from "../../api/generated/j
 import type { AdmitJoinRequestsInput } from "../../api/generated/types.js";
 import { list } from "../../messages/formats.js";
 import { locale, t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
-import { useSend } from "../../parts/use-send.js";
+import { useAction } from "../../parts/forms/action.js";
+import { useSend } from "../../parts/forms/use-send.js";
 import { useReportChange } from "../chair/undo.js";
 import type { Joining, JoinRequest } from "./use-joining.js";
 

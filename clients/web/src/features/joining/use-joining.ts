@@ -2,7 +2,7 @@ import { createContext, use, useEffect, useState } from "react";
 import { JoiningDeskDocument } from "../../api/generated/joining-state.js";
 import type { JoiningDeskFieldsFragment } from "../../api/generated/types.js";
 import { locale } from "../../messages/messages.js";
-import { usePolledQuery } from "../../parts/use-polled-query.js";
+import { usePolledQuery } from "../../parts/requests/use-polled-query.js";
 
 export type JoinRequest = NonNullable<JoiningDeskFieldsFragment["joinRequests"]>[number];
 

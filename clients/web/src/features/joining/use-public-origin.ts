@@ -1,5 +1,5 @@
 import { PublicOriginDocument } from "../../api/generated/joining.js";
-import { useQuery } from "../../parts/use-query.js";
+import { useQuery } from "../../parts/requests/use-query.js";
 
 /** Returns the origin for a link that another device opens. This page may have one that others cannot reach. */
 export function usePublicOrigin(): string {

@@ -2,8 +2,8 @@ import type { ReactNode } from "react";
 import { Redirect } from "wouter";
 import { OwnRoundTableDocument } from "../../api/generated/session.js";
 import { locale } from "../../messages/messages.js";
-import { LoadingPage } from "../../parts/page-loading.js";
-import { useQuery } from "../../parts/use-query.js";
+import { LoadingPage } from "../../parts/frame/page-loading.js";
+import { useQuery } from "../../parts/requests/use-query.js";
 import { readMoves } from "./moves.js";
 
 /**

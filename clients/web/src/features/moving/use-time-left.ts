@@ -1,5 +1,5 @@
 import { t } from "../../messages/messages.js";
-import { useMinutesLeft } from "../../parts/use-minutes-left.js";
+import { useMinutesLeft } from "../../parts/time/use-minutes-left.js";
 
 /** Returns how much time a region of a split has left, in a few words; null for other round tables, and without a timer. */
 export function useTimeLeft(

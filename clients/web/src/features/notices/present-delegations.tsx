@@ -1,9 +1,9 @@
 import { useState } from "react";
 import { t } from "../../messages/messages.js";
-import { Absent } from "../../parts/absent.js";
+import { Absent } from "../../parts/round-table/absent.js";
 import { Icon } from "../../parts/icon.js";
 import { nameOf, sortByName } from "../../parts/names.js";
-import { withObservers } from "../../parts/presence-figure.js";
+import { withObservers } from "../../parts/round-table/presence-figure.js";
 import type { Viewer } from "../delegation/viewer.js";
 
 /** Which delegations are present, never which people. They keep their places when they come and go. */

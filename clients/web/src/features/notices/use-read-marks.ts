@@ -1,6 +1,6 @@
 import { useState } from "react";
 import { MarkOwnNoticesReadDocument } from "../../api/generated/notices.js";
-import { outcomeOf } from "../../parts/action.js";
+import { outcomeOf } from "../../parts/forms/action.js";
 import { useApp, useTimes } from "../../parts/app-context.js";
 import type { NoticeFeed } from "./notice-feed.js";
 import { type Notice, rowsOf } from "./notice-list.js";

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from "react";
 import { t } from "../../messages/messages.js";
-import { Confirmation } from "../../parts/confirmation.js";
+import { Confirmation } from "../../parts/forms/confirmation.js";
 import { Problem } from "../../parts/problem.js";
 
 interface ChangesBarProps {

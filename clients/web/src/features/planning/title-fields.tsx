@@ -1,7 +1,7 @@
 import type { Locale } from "../../api/generated/types.js";
 import { locale, t } from "../../messages/messages.js";
-import { enumLabel } from "../../parts/action.js";
-import { LimitedInput, LimitedTextarea } from "../../parts/limited-field.js";
+import { enumLabel } from "../../parts/forms/action.js";
+import { LimitedInput, LimitedTextarea } from "../../parts/forms/limited-field.js";
 import { titleIn, type Titles } from "./titles.js";
 
 interface TitleFieldsProps {

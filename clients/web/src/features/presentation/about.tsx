@@ -2,10 +2,10 @@ import "./about.css";
 import type { AgendaWithSpeakersQuery } from "../../api/generated/types.js";
 import { SLIDES_TIME_LIMIT } from "../../live/time-limits.js";
 import { t } from "../../messages/messages.js";
-import { enumLabel } from "../../parts/action.js";
+import { enumLabel } from "../../parts/forms/action.js";
 import { Icon } from "../../parts/icon.js";
 import { Problem } from "../../parts/problem.js";
-import { useDownload } from "../../parts/use-download.js";
+import { useDownload } from "../../parts/files/use-download.js";
 
 export type PresentedItem = NonNullable<AgendaWithSpeakersQuery["roundTable"]>["agendaItems"][number];
 type Presented = NonNullable<PresentedItem["presentation"]>;

@@ -2,7 +2,7 @@ import { useState } from "react";
 import { t } from "../../messages/messages.js";
 import { useFeed } from "../../parts/app-context.js";
 import { Icon } from "../../parts/icon.js";
-import { Loading } from "../../parts/loading.js";
+import { Loading } from "../../parts/frame/loading.js";
 import { About } from "./about.js";
 import { type ChairProps, Controls } from "./chair.js";
 import { usePresentation } from "./use-presentation.js";

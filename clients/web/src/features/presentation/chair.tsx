@@ -10,11 +10,11 @@ import {
   FacilitatorSetQuestionAsideDocument,
   FacilitatorShowQuestionDocument,
 } from "../../api/generated/presentation-actions.js";
-import { enumLabel, useAction } from "../../parts/action.js";
-import { Dialog, useDialogs } from "../../parts/dialog.js";
-import { Loading } from "../../parts/loading.js";
+import { enumLabel, useAction } from "../../parts/forms/action.js";
+import { Dialog, useDialogs } from "../../parts/forms/dialog.js";
+import { Loading } from "../../parts/frame/loading.js";
 import { Problem } from "../../parts/problem.js";
-import { ReasonDialog } from "../../parts/reason-dialog.js";
+import { ReasonDialog } from "../../parts/forms/reason-dialog.js";
 import { useHeld } from "../../parts/use-held.js";
 import { number } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";

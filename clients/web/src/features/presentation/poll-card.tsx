@@ -1,10 +1,10 @@
 import { type FormEvent, useId } from "react";
 import { DelegateAnswerPollDocument } from "../../api/generated/presentations.js";
-import { useAction } from "../../parts/action.js";
-import { LimitedInput } from "../../parts/limited-field.js";
+import { useAction } from "../../parts/forms/action.js";
+import { LimitedInput } from "../../parts/forms/limited-field.js";
 import { Problem } from "../../parts/problem.js";
-import { UnsentWords } from "../../parts/unsent-words.js";
-import { useDraft } from "../../parts/use-draft.js";
+import { UnsentWords } from "../../parts/forms/unsent-words.js";
+import { useDraft } from "../../parts/forms/use-draft.js";
 import { list } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { type Change, ownAnswer } from "./presentation-changes.js";

@@ -7,12 +7,12 @@ import {
   FacilitatorShowPollResultsDocument,
 } from "../../api/generated/presentation-actions.js";
 import type { PollKind } from "../../api/generated/types.js";
-import { enumLabel, useAction } from "../../parts/action.js";
-import { Confirmation } from "../../parts/confirmation.js";
-import { LimitedInput } from "../../parts/limited-field.js";
+import { enumLabel, useAction } from "../../parts/forms/action.js";
+import { Confirmation } from "../../parts/forms/confirmation.js";
+import { LimitedInput } from "../../parts/forms/limited-field.js";
 import { Problem } from "../../parts/problem.js";
-import { useDraft } from "../../parts/use-draft.js";
-import { LanguageChoice, useWrittenLanguage } from "../../parts/language-choice.js";
+import { useDraft } from "../../parts/forms/use-draft.js";
+import { LanguageChoice, useWrittenLanguage } from "../../parts/languages/language-choice.js";
 import { t } from "../../messages/messages.js";
 import { QUOTAS } from "../limits/limits.js";
 import { QuotaWarning } from "../limits/warnings.js";

@@ -1,8 +1,8 @@
 import { useState } from "react";
 import type { Locale } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
-import { Dialog } from "../../parts/dialog.js";
-import { Loading } from "../../parts/loading.js";
+import { Dialog } from "../../parts/forms/dialog.js";
+import { Loading } from "../../parts/frame/loading.js";
 import { PresentationFields } from "./presentation-form.js";
 import { SlidesField } from "./slides-field.js";
 import { usePresentationEditing } from "./use-presentation-editing.js";

@@ -2,11 +2,11 @@ import "./presentation-form.css";
 import { type FormEvent, useState } from "react";
 import type { Locale, PresentationForm } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
-import { enumLabel } from "../../parts/action.js";
-import { LimitedInput, LimitedTextarea } from "../../parts/limited-field.js";
+import { enumLabel } from "../../parts/forms/action.js";
+import { LimitedInput, LimitedTextarea } from "../../parts/forms/limited-field.js";
 import { Problem } from "../../parts/problem.js";
-import { rebase } from "../../parts/rebase.js";
-import { useDraft } from "../../parts/use-draft.js";
+import { rebase } from "../../parts/forms/rebase.js";
+import { useDraft } from "../../parts/forms/use-draft.js";
 import type { Content, EditedPresentation as Presentation } from "./use-presentation-editing.js";
 
 const FORMS: readonly PresentationForm[] = [

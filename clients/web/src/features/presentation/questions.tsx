@@ -5,18 +5,18 @@ import {
   DelegateWithdrawQuestionDocument,
   DelegateWithdrawQuestionSupportDocument,
 } from "../../api/generated/presentations.js";
-import { enumLabel, useAction } from "../../parts/action.js";
-import { LimitedTextarea } from "../../parts/limited-field.js";
+import { enumLabel, useAction } from "../../parts/forms/action.js";
+import { LimitedTextarea } from "../../parts/forms/limited-field.js";
 import { Problem } from "../../parts/problem.js";
-import { UnsentWords } from "../../parts/unsent-words.js";
-import { useDraft } from "../../parts/use-draft.js";
+import { UnsentWords } from "../../parts/forms/unsent-words.js";
+import { useDraft } from "../../parts/forms/use-draft.js";
 import { number } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { TranslatedParagraph } from "../translation/translated.js";
 import { type Change, ownSupport } from "./presentation-changes.js";
 import type { Presentation, Question } from "./use-presentation.js";
-import { Confirmation } from "../../parts/confirmation.js";
-import { LanguageChoice, useWrittenLanguage } from "../../parts/language-choice.js";
+import { Confirmation } from "../../parts/forms/confirmation.js";
+import { LanguageChoice, useWrittenLanguage } from "../../parts/languages/language-choice.js";
 
 interface QuestionsProps {
   readonly presentation: Presentation;

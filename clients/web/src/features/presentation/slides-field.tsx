@@ -4,9 +4,9 @@ import { PresentationRemoveSlidesDocument } from "../../api/generated/presentati
 import type { Locale } from "../../api/generated/types.js";
 import { SLIDES_TIME_LIMIT } from "../../live/time-limits.js";
 import { locale as ownLocale, t } from "../../messages/messages.js";
-import { enumLabel, useAction } from "../../parts/action.js";
+import { enumLabel, useAction } from "../../parts/forms/action.js";
 import { useApp } from "../../parts/app-context.js";
-import { Confirmation } from "../../parts/confirmation.js";
+import { Confirmation } from "../../parts/forms/confirmation.js";
 import { Problem } from "../../parts/problem.js";
 import { megabytes } from "./about.js";
 

@@ -1,6 +1,6 @@
 import { PollsOfRoundTableDocument } from "../../api/generated/presentation-actions.js";
 import { t } from "../../messages/messages.js";
-import { useQuery } from "../../parts/use-query.js";
+import { useQuery } from "../../parts/requests/use-query.js";
 import type { Poll } from "./use-presentation.js";
 
 type Counted = Pick<Poll, "answerCount" | "requiredAnswerCount">;

@@ -3,8 +3,8 @@ import {
   PresentationToEditDocument,
 } from "../../api/generated/presentation-actions.js";
 import type { PresentationToEditQuery, SetPresentationInput } from "../../api/generated/types.js";
-import { useAction } from "../../parts/action.js";
-import { useQuery } from "../../parts/use-query.js";
+import { useAction } from "../../parts/forms/action.js";
+import { useQuery } from "../../parts/requests/use-query.js";
 
 type AgendaItem = Extract<PresentationToEditQuery["node"], { __typename?: "AgendaItem" }>;
 export type EditedPresentation = NonNullable<AgendaItem["presentation"]>;

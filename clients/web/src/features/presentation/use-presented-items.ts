@@ -3,7 +3,7 @@ import { ofType } from "../../live/event-subjects.js";
 import { LONG_SPREAD } from "../../live/round-table-feed.js";
 import { locale } from "../../messages/messages.js";
 import { useFeed } from "../../parts/app-context.js";
-import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
+import { useRoundTableQuery } from "../../parts/requests/use-round-table-query.js";
 
 const changedBy = ofType(/^(PresentationChanged|AgendaChanged|PersonRenamed)Event/);
 

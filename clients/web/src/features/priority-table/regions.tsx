@@ -3,8 +3,8 @@ import type { CSSProperties } from "react";
 import type { PriorityTableFieldsFragment } from "../../api/generated/types.js";
 import { list, number } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
-import { rankOf } from "../../parts/rank.js";
-import { isLong } from "../../parts/topic-title.js";
+import { rankOf } from "../../parts/round-table/rank.js";
+import { isLong } from "../../parts/round-table/topic-title.js";
 
 export type Table = NonNullable<PriorityTableFieldsFragment["priorityTable"]>;
 type Row = Table["rows"][number];

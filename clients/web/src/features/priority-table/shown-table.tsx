@@ -2,7 +2,7 @@ import { PlenaryPrioritiesDocument, PriorityTableEventsDocument } from "../../ap
 import type { PriorityTableFieldsFragment } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
 import { useFeed } from "../../parts/app-context.js";
-import { Loading } from "../../parts/loading.js";
+import { Loading } from "../../parts/frame/loading.js";
 import { regionCount, Regions, type Table, withoutPriorities } from "./regions.js";
 import { useLiveTable } from "./use-live-table.js";
 import { withErrorBoundary } from "../../parts/error-boundary.js";

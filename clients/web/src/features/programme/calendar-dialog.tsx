@@ -1,13 +1,13 @@
 import { useState } from "react";
 import { CalendarDocument, CreateCalendarDocument, DeleteCalendarDocument } from "../../api/generated/programme.js";
 import { locale, t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
-import { CopyButton } from "../../parts/copy-button.js";
-import { Dialog } from "../../parts/dialog.js";
-import { Loading } from "../../parts/loading.js";
+import { useAction } from "../../parts/forms/action.js";
+import { CopyButton } from "../../parts/forms/copy-button.js";
+import { Dialog } from "../../parts/forms/dialog.js";
+import { Loading } from "../../parts/frame/loading.js";
 import { Problem } from "../../parts/problem.js";
 import { Qr } from "../../parts/qr-code.js";
-import { useQuery } from "../../parts/use-query.js";
+import { useQuery } from "../../parts/requests/use-query.js";
 
 interface CalendarDialogProps {
   readonly conferenceId: string;

@@ -1,6 +1,6 @@
 import { roundTablesWithoutSitting } from "../../../../../common/programme.js";
 import type { BilateralRequestListFragment, ProgrammeFieldsFragment } from "../../api/generated/types.js";
-import { phaseOf } from "../../parts/next-sitting.js";
+import { phaseOf } from "../../parts/time/next-sitting.js";
 import type { Day } from "./days.js";
 
 export type Conference = ProgrammeFieldsFragment & Partial<Pick<BilateralRequestListFragment, "bilateralRequests">>;

@@ -5,7 +5,7 @@ import { t } from "../../messages/messages.js";
 import { useTimes } from "../../parts/app-context.js";
 import { Empty } from "../../parts/empty.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
-import { findNextSitting } from "../../parts/next-sitting.js";
+import { findNextSitting } from "../../parts/time/next-sitting.js";
 import { useNow } from "../../parts/use-now.js";
 import { CalendarDialog } from "./calendar-dialog.js";
 import { type Day, groupByDay } from "./days.js";

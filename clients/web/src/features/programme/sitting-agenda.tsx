@@ -2,8 +2,8 @@ import { type ReactNode, useEffect, useRef } from "react";
 import { itemsOfSitting, unplacedItems } from "../../../../../common/programme.js";
 import { AgendaWithSpeakersDocument } from "../../api/generated/presentations.js";
 import { locale, t } from "../../messages/messages.js";
-import { Loading } from "../../parts/loading.js";
-import { useQuery } from "../../parts/use-query.js";
+import { Loading } from "../../parts/frame/loading.js";
+import { useQuery } from "../../parts/requests/use-query.js";
 import { About, type PresentedItem } from "../presentation/about.js";
 import { type Entry, hasSitting } from "./entries.js";
 

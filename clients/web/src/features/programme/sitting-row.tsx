@@ -2,12 +2,12 @@ import { type ReactNode, useState } from "react";
 import { Link } from "wouter";
 import { list } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
-import { enumLabel } from "../../parts/action.js";
+import { enumLabel } from "../../parts/forms/action.js";
 import { useTimes } from "../../parts/app-context.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { Icon } from "../../parts/icon.js";
 import { nameOf } from "../../parts/names.js";
-import { phaseOf } from "../../parts/next-sitting.js";
+import { phaseOf } from "../../parts/time/next-sitting.js";
 import type { Entry } from "./entries.js";
 import { type AgendaTools, SittingAgenda } from "./sitting-agenda.js";
 

@@ -2,7 +2,7 @@ import "./reading.css";
 import { type KeyboardEvent, useCallback, useId, useMemo, useRef, useState } from "react";
 import type { Locale } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
-import { errorMessage } from "../../parts/action.js";
+import { errorMessage } from "../../parts/forms/action.js";
 import { useTimes } from "../../parts/app-context.js";
 import { Problem } from "../../parts/problem.js";
 import { type Correction, withCorrections } from "./corrections.js";

@@ -1,5 +1,5 @@
 import { useMemo } from "react";
-import { type DraftField, useDraft } from "../../parts/use-draft.js";
+import { type DraftField, useDraft } from "../../parts/forms/use-draft.js";
 import { type Correction, correctionsIn, draftOf, followEdit } from "./corrections.js";
 
 /** The draft of a text together with the author's corrections to its reading. */

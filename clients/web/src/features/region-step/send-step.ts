@@ -7,8 +7,8 @@ import {
   StepResumeRegionDocument,
   StepTakeUpItemDocument,
 } from "../../api/generated/region-step.js";
-import type { Outcome } from "../../parts/action.js";
-import type { Send } from "../../parts/use-send.js";
+import type { Outcome } from "../../parts/forms/action.js";
+import type { Send } from "../../parts/forms/use-send.js";
 import { endBallot, inTurn, openingKey } from "../chair/several-ballots.js";
 import type { Terms } from "../chair/usual-terms.js";
 import type { RegionStep, Text } from "./region-step.js";

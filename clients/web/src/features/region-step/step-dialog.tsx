@@ -1,7 +1,7 @@
 import { t } from "../../messages/messages.js";
 import { useApp } from "../../parts/app-context.js";
-import { Dialog } from "../../parts/dialog.js";
-import type { Closable } from "../../parts/form-dialog.js";
+import { Dialog } from "../../parts/forms/dialog.js";
+import type { Closable } from "../../parts/forms/form-dialog.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { canEnd } from "./ballot-end.js";
 import type { RegionStep } from "./region-step.js";

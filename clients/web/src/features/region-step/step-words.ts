@@ -1,6 +1,6 @@
 import { list } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
-import { enumLabel } from "../../parts/action.js";
+import { enumLabel } from "../../parts/forms/action.js";
 import { turnoutSentence } from "../../parts/ballot/turnout.js";
 import { expectedIn, isObjected, isOnWholeText, type RunningBallot } from "./ballot-end.js";
 import type { Change, Note, RegionStep } from "./region-step.js";

@@ -1,6 +1,6 @@
 import { useState } from "react";
-import type { Outcome } from "../../parts/action.js";
-import { useSend } from "../../parts/use-send.js";
+import type { Outcome } from "../../parts/forms/action.js";
+import { useSend } from "../../parts/forms/use-send.js";
 import type { RegionStep } from "./region-step.js";
 import { sendStep } from "./send-step.js";
 

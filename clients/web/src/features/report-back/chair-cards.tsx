@@ -1,8 +1,8 @@
 import { type ReactNode, useMemo } from "react";
 import { ChairRegionCardsDocument } from "../../api/generated/report-back.js";
 import { t } from "../../messages/messages.js";
-import { Loading } from "../../parts/loading.js";
-import { isLong } from "../../parts/topic-title.js";
+import { Loading } from "../../parts/frame/loading.js";
+import { isLong } from "../../parts/round-table/topic-title.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { currentItem } from "../chair/shown.js";
 import { FirstPriorities, RegionCard } from "./card.js";

@@ -1,4 +1,4 @@
-import { pairsByCloseness } from "../../parts/similarity.js";
+import { pairsByCloseness } from "../../parts/languages/similarity.js";
 import { type Arrangement, type Choices, type Group, groupsOf, groupWith, joined, stillValid } from "./joins.js";
 
 /** One line below the cards: a join that is ticked, was taken back, or is suggested. */

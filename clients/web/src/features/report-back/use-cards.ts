@@ -2,7 +2,7 @@ import type { CombinedError, TypedDocumentNode } from "urql";
 import type { Locale } from "../../api/generated/types.js";
 import { ofType } from "../../live/event-subjects.js";
 import { locale } from "../../messages/messages.js";
-import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
+import { useRoundTableQuery } from "../../parts/requests/use-round-table-query.js";
 
 export const changesCards = ofType(
   /^(PriorityTableChanged|(Split|Region)Changed|Recommendation(Received|Removed|Moved)|TranslationFiled)/,

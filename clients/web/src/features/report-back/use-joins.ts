@@ -11,7 +11,7 @@ import { queryServer } from "../../live/repeated-queries.js";
 import { locale, t } from "../../messages/messages.js";
 import { useApp } from "../../parts/app-context.js";
 import { causeOf } from "../../parts/failure.js";
-import { useDraft } from "../../parts/use-draft.js";
+import { useDraft } from "../../parts/forms/use-draft.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { useUndo } from "../chair/undo.js";
 import { useAct } from "../chair/use-act.js";

@@ -1,7 +1,7 @@
 import { useMemo } from "react";
 import { IdeasOfTopicsDocument, TopicsOfRegionsDocument } from "../../api/generated/report-back.js";
 import { locale } from "../../messages/messages.js";
-import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
+import { useRoundTableQuery } from "../../parts/requests/use-round-table-query.js";
 import { type Card, titleOf } from "./cards.js";
 import { likelyPairs, type Pair } from "./offers.js";
 import { itemIn } from "./use-cards.js";

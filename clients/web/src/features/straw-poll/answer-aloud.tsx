@@ -1,8 +1,8 @@
 import { useState } from "react";
 import { AloudAnswerStrawPollDocument } from "../../api/generated/said-aloud.js";
 import { t } from "../../messages/messages.js";
-import type { Closable } from "../../parts/form-dialog.js";
-import { useSend } from "../../parts/use-send.js";
+import type { Closable } from "../../parts/forms/form-dialog.js";
+import { useSend } from "../../parts/forms/use-send.js";
 import { action, type ChairAction, unless } from "../chair/actions.js";
 import { EntryDialog } from "../chair/entry-dialog.js";
 import { useRoundTable } from "../chair/round-table-context.js";

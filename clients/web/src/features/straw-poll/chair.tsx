@@ -1,12 +1,12 @@
 import { useEffect, useId, useRef, useState } from "react";
 import { FacilitatorCloseStrawPollDocument } from "../../api/generated/straw-polls.js";
 import { t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
-import { useDialogs } from "../../parts/dialog.js";
+import { useAction } from "../../parts/forms/action.js";
+import { useDialogs } from "../../parts/forms/dialog.js";
 import { withErrorBoundary } from "../../parts/error-boundary.js";
-import { Loading } from "../../parts/loading.js";
+import { Loading } from "../../parts/frame/loading.js";
 import { Problem } from "../../parts/problem.js";
-import { useStrawPollId } from "../../parts/use-straw-poll-id.js";
+import { useStrawPollId } from "../../parts/requests/use-straw-poll-id.js";
 import { InlineAction } from "../chair/inline-action.js";
 import { NextButton } from "../chair/next-button.js";
 import { useRoundTable } from "../chair/round-table-context.js";

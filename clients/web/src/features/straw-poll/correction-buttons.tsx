@@ -1,5 +1,5 @@
 import { t } from "../../messages/messages.js";
-import { useDialogs } from "../../parts/dialog.js";
+import { useDialogs } from "../../parts/forms/dialog.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import type { StrawPoll } from "./straw-poll-store.js";
 import { CorrectDialog, DiscardDialog } from "./correction-dialogs.js";

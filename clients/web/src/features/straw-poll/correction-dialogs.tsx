@@ -4,10 +4,10 @@ import {
   FacilitatorDiscardStrawPollDocument,
 } from "../../api/generated/straw-polls.js";
 import { locale, t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
-import { type Closable, FormDialog } from "../../parts/form-dialog.js";
-import { useDraft } from "../../parts/use-draft.js";
-import { useWrittenLanguage } from "../../parts/language-choice.js";
+import { useAction } from "../../parts/forms/action.js";
+import { type Closable, FormDialog } from "../../parts/forms/form-dialog.js";
+import { useDraft } from "../../parts/forms/use-draft.js";
+import { useWrittenLanguage } from "../../parts/languages/language-choice.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { useReportChange } from "../chair/undo.js";
 import { optionsIn, OwnWords } from "./ask-dialog.js";

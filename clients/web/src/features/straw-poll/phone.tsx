@@ -1,9 +1,9 @@
 import { useEffect, useId } from "react";
 import { DelegateAnswerStrawPollDocument } from "../../api/generated/straw-polls.js";
 import { t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
+import { useAction } from "../../parts/forms/action.js";
 import { announce } from "../../parts/announcer.js";
-import { Loading } from "../../parts/loading.js";
+import { Loading } from "../../parts/frame/loading.js";
 import { Problem } from "../../parts/problem.js";
 import type { Viewer } from "../delegation/viewer.js";
 import { InLine } from "../translation/translated.js";

@@ -1,9 +1,9 @@
 import "./structure.css";
 import { type FormEvent, type ReactNode, useEffect, useId, useRef, useState } from "react";
 import { t } from "../../messages/messages.js";
-import { Dialog } from "../../parts/dialog.js";
+import { Dialog } from "../../parts/forms/dialog.js";
 import { Problem } from "../../parts/problem.js";
-import { useSettled } from "../../parts/step-button.js";
+import { useSettled } from "../../parts/forms/step-button.js";
 import { type Effect, Effects, effectsOf } from "./effects.js";
 import { RefusalContext } from "./field.js";
 import { type SendChange, useChange } from "./use-change.js";

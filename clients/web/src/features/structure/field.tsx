@@ -1,5 +1,5 @@
 import { createContext, type ReactNode, use, useId } from "react";
-import { LimitedInput } from "../../parts/limited-field.js";
+import { LimitedInput } from "../../parts/forms/limited-field.js";
 import { Problem } from "../../parts/problem.js";
 
 /** Why a change was not made. */

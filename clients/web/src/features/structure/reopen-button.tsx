@@ -7,10 +7,10 @@ import {
 import { t } from "../../messages/messages.js";
 import { announceNow } from "../../parts/announcer.js";
 import { useTimes } from "../../parts/app-context.js";
-import { useDialogs } from "../../parts/dialog.js";
-import { useDraft } from "../../parts/use-draft.js";
-import { useQuery } from "../../parts/use-query.js";
-import { useSend } from "../../parts/use-send.js";
+import { useDialogs } from "../../parts/forms/dialog.js";
+import { useDraft } from "../../parts/forms/use-draft.js";
+import { useQuery } from "../../parts/requests/use-query.js";
+import { useSend } from "../../parts/forms/use-send.js";
 import { ChangeDialog } from "./change-dialog.js";
 import { TextField, Tick } from "./field.js";
 import type { SendChange } from "./use-change.js";

@@ -2,7 +2,7 @@ import { LastReopeningDocument } from "../../api/generated/reopening.js";
 import type { ConferenceState, RoundTableState } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
 import { useTimes } from "../../parts/app-context.js";
-import { useQuery } from "../../parts/use-query.js";
+import { useQuery } from "../../parts/requests/use-query.js";
 
 interface ReopeningNoteProps {
   /** A round table or a conference. */

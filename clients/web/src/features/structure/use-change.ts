@@ -3,7 +3,7 @@ import type { ConsequenceFieldsFragment, RoundTableNameFragment } from "../../ap
 import { idempotencyKey } from "../../api/idempotency-key.js";
 import { list } from "../../messages/formats.js";
 import { isKey, t } from "../../messages/messages.js";
-import type { Outcome } from "../../parts/action.js";
+import type { Outcome } from "../../parts/forms/action.js";
 import { nameOfRoundTable } from "./effects.js";
 import type { Refusal } from "./field.js";
 

@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from "react";
 import type { Locale } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
 import { Problem } from "../../parts/problem.js";
-import { writtenIn } from "../../parts/written-in.js";
+import { writtenIn } from "../../parts/languages/written-in.js";
 import { useFormattedPaste } from "../pasting/use-formatted-paste.js";
 import { afterStep, type Matched, spliced, type Step, STEPS } from "./matching.js";
 import { SmallButton } from "./small-button.js";

@@ -2,7 +2,7 @@ import "./text-file.css";
 import { useState } from "react";
 import { t } from "../../messages/messages.js";
 import { Problem } from "../../parts/problem.js";
-import { useUpload } from "../../parts/use-upload.js";
+import { useUpload } from "../../parts/files/use-upload.js";
 import { directionOf } from "../reading/read-row.js";
 import type { FileRange } from "./read-file.js";
 import { SmallButton } from "./small-button.js";

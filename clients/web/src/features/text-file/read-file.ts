@@ -1,6 +1,6 @@
 import { useMemo } from "react";
 import type { ParagraphKind, ParagraphLevel } from "../../api/generated/types.js";
-import { useDraft } from "../../parts/use-draft.js";
+import { useDraft } from "../../parts/forms/use-draft.js";
 import type { Correction } from "../reading/corrections.js";
 
 export const SET_APART = [

@@ -1,7 +1,7 @@
 import { useState } from "react";
 import type { Locale } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
-import { FileDrop } from "../../parts/file-drop.js";
+import { FileDrop } from "../../parts/files/file-drop.js";
 import { RangeChoice } from "./range-choice.js";
 import type { FileRange, ReadFile } from "./read-file.js";
 

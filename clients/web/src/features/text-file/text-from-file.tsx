@@ -1,7 +1,7 @@
 import { type ReactNode, useRef } from "react";
 import type { Locale } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
-import type { DraftField } from "../../parts/use-draft.js";
+import type { DraftField } from "../../parts/forms/use-draft.js";
 import { type Corrected, withParagraphs } from "../reading/corrections.js";
 import type { CorrectedText } from "../reading/use-corrected-text.js";
 import { FileReport } from "./file-report.js";

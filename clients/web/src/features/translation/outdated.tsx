@@ -2,7 +2,7 @@ import type { Locale, OutdatedFieldsFragment } from "../../api/generated/types.j
 import { isRightToLeft, language, locale, t } from "../../messages/messages.js";
 import { aroundChanges } from "../../parts/text/around-changes.js";
 import { Pieces } from "../../parts/text/pieces.js";
-import { writtenIn } from "../../parts/written-in.js";
+import { writtenIn } from "../../parts/languages/written-in.js";
 import { TranslationLabel } from "./label.js";
 
 interface OutdatedProps {

@@ -1,8 +1,8 @@
 import { type ReactNode, useSyncExternalStore } from "react";
 import { AskForTranslationDocument } from "../../api/generated/translations.js";
 import { locale, t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
-import { writtenIn } from "../../parts/written-in.js";
+import { useAction } from "../../parts/forms/action.js";
+import { writtenIn } from "../../parts/languages/written-in.js";
 import { useIsTranslated } from "./is-translated.js";
 import { TranslationLabel } from "./label.js";
 import { isForeign, type Reading, readingOf, type Words, type Written } from "./reading.js";

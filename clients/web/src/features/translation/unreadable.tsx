@@ -6,7 +6,7 @@ import { uncachedSubscribe } from "../../live/uncached-subscribe.js";
 import { list } from "../../messages/formats.js";
 import { language, t } from "../../messages/messages.js";
 import { useApp, useFeed } from "../../parts/app-context.js";
-import { useDraft } from "../../parts/use-draft.js";
+import { useDraft } from "../../parts/forms/use-draft.js";
 import { useStore } from "../../parts/use-store.js";
 import { useIsTranslated } from "./is-translated.js";
 

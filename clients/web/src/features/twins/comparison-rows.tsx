@@ -5,7 +5,7 @@ import type { Locale } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
 import { Icon, type IconName } from "../../parts/icon.js";
 import { compare } from "../../parts/text/compare.js";
-import { useQuery } from "../../parts/use-query.js";
+import { useQuery } from "../../parts/requests/use-query.js";
 import type { MergePlan } from "./merge-plan.js";
 import { isIn, MAX_PARAGRAPHS, type MergedParagraph } from "./merge.js";
 

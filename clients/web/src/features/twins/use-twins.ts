@@ -1,9 +1,9 @@
 import { TwinsOfItemDocument } from "../../api/generated/twins.js";
 import { ofType } from "../../live/event-subjects.js";
 import { isRunning } from "../../parts/ballot/joint-ballots.js";
-import { useDraft } from "../../parts/use-draft.js";
+import { useDraft } from "../../parts/forms/use-draft.js";
 import { useHeld } from "../../parts/use-held.js";
-import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
+import { useRoundTableQuery } from "../../parts/requests/use-round-table-query.js";
 import { sharedStore } from "../../parts/use-store.js";
 import { isAdopted, isUndecided, isWithGroup } from "../chair/questions.js";
 import { useRoundTable } from "../chair/round-table-context.js";

@@ -1,8 +1,8 @@
 import { EndChairCallDocument } from "../../api/generated/regions.js";
 import { SecretariatAppointDocument } from "../../api/generated/secretariat.js";
 import { t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
-import { useDialogs } from "../../parts/dialog.js";
+import { useAction } from "../../parts/forms/action.js";
+import { useDialogs } from "../../parts/forms/dialog.js";
 import { Problem } from "../../parts/problem.js";
 import { RulingDialog } from "../chair/ruling-dialog.js";
 import type { Region } from "./card.js";

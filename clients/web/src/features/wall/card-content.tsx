@@ -1,10 +1,10 @@
 import type { Locale, TranslatedWordsFragment } from "../../api/generated/types.js";
 import { number } from "../../messages/formats.js";
 import { locale, t } from "../../messages/messages.js";
-import { enumLabel } from "../../parts/action.js";
+import { enumLabel } from "../../parts/forms/action.js";
 import { TallyBars } from "../../parts/ballot/tally-bars.js";
 import { Icon } from "../../parts/icon.js";
-import { rankOf } from "../../parts/rank.js";
+import { rankOf } from "../../parts/round-table/rank.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { Place, varsOf } from "../priority-table/regions.js";
 import { expectedIn, isOnWholeText } from "../region-step/ballot-end.js";

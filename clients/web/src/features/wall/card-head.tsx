@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { t } from "../../messages/messages.js";
-import { enumLabel } from "../../parts/action.js";
-import { Countdown } from "../../parts/countdown.js";
+import { enumLabel } from "../../parts/forms/action.js";
+import { Countdown } from "../../parts/time/countdown.js";
 import { Icon, type IconName } from "../../parts/icon.js";
 import { isAdopted } from "../chair/questions.js";
 import { expectedIn } from "../region-step/ballot-end.js";

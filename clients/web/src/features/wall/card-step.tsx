@@ -2,7 +2,7 @@ import { useMemo } from "react";
 import { t } from "../../messages/messages.js";
 import { Icon } from "../../parts/icon.js";
 import { Problem } from "../../parts/problem.js";
-import { StepButton } from "../../parts/step-button.js";
+import { StepButton } from "../../parts/forms/step-button.js";
 import { openDesk } from "../chair/open-desk.js";
 import type { Guidance } from "../region-step/region-step.js";
 import { labelOf, sentenceOf } from "../region-step/step-words.js";

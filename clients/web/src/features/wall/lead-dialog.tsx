@@ -3,12 +3,12 @@ import { RegionPeopleDocument } from "../../api/generated/regions.js";
 import { SecretariatAppointDocument, SecretariatEndAppointmentDocument } from "../../api/generated/secretariat.js";
 import { comma } from "../../messages/formats.js";
 import { locale, t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
-import { type Closable, FormDialog } from "../../parts/form-dialog.js";
-import { Loading } from "../../parts/loading.js";
+import { useAction } from "../../parts/forms/action.js";
+import { type Closable, FormDialog } from "../../parts/forms/form-dialog.js";
+import { Loading } from "../../parts/frame/loading.js";
 import { nameOf, sortByName } from "../../parts/names.js";
-import { Select } from "../../parts/select.js";
-import { usePolledQuery } from "../../parts/use-polled-query.js";
+import { Select } from "../../parts/forms/select.js";
+import { usePolledQuery } from "../../parts/requests/use-polled-query.js";
 
 interface LeadDialogProps extends Closable {
   readonly id: string;

@@ -2,7 +2,7 @@ import { type FocusEvent, useEffect, useId, useRef } from "react";
 import { Link } from "wouter";
 import { list } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
-import { useDialogs } from "../../parts/dialog.js";
+import { useDialogs } from "../../parts/forms/dialog.js";
 import { Icon } from "../../parts/icon.js";
 import { CardContent } from "./card-content.js";
 import { CardHead } from "./card-head.js";

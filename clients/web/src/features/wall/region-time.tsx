@@ -6,11 +6,11 @@ import {
 } from "../../api/generated/breakout-board.js";
 import { minutes } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
-import type { Outcome } from "../../parts/action.js";
+import type { Outcome } from "../../parts/forms/action.js";
 import { Icon } from "../../parts/icon.js";
 import { Menu } from "../../parts/menu.js";
 import { Problem } from "../../parts/problem.js";
-import { type Send, useSend } from "../../parts/use-send.js";
+import { type Send, useSend } from "../../parts/forms/use-send.js";
 import type { Loaded } from "./use-wall.js";
 
 const STEP_MINUTES = 2;

@@ -5,7 +5,7 @@ import { Store } from "../../live/stores.js";
 import { uncachedSubscribe } from "../../live/uncached-subscribe.js";
 import { locale } from "../../messages/messages.js";
 import { useApp } from "../../parts/app-context.js";
-import { useDialogs } from "../../parts/dialog.js";
+import { useDialogs } from "../../parts/forms/dialog.js";
 import { useSecretObstacle } from "../limits/use-secret-obstacle.js";
 import { type Guidance, type RegionStep, regionStep, votesInSecret } from "../region-step/region-step.js";
 import { StepDialog } from "../region-step/step-dialog.js";

@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import { errorOf } from "../../live/stores.js";
 import { t } from "../../messages/messages.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
-import { Loading } from "../../parts/loading.js";
+import { Loading } from "../../parts/frame/loading.js";
 import { RegionCard } from "./region-card.js";
 import { CARDS_ON_PAGE, isLoaded, type WallState } from "./use-wall.js";
 

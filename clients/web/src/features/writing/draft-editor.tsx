@@ -1,9 +1,9 @@
 import { type ReactNode, useState } from "react";
 import { t } from "../../messages/messages.js";
-import { Confirmation } from "../../parts/confirmation.js";
-import { Loading } from "../../parts/loading.js";
+import { Confirmation } from "../../parts/forms/confirmation.js";
+import { Loading } from "../../parts/frame/loading.js";
 import { Problem } from "../../parts/problem.js";
-import { LanguageChoice } from "../../parts/language-choice.js";
+import { LanguageChoice } from "../../parts/languages/language-choice.js";
 import { ColleaguesEdits } from "./colleagues-edits.js";
 import { TextFields } from "./text-fields.js";
 import { type DraftWork, type PrivateDraft, useDraftWork, usePrivateDraft } from "./use-private-draft.js";

@@ -1,11 +1,11 @@
 import type { WritingTextQuery } from "../../api/generated/types.js";
 import { WritingProposeTextDocument, WritingTextDocument } from "../../api/generated/writing.js";
 import { t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
-import { type Closable, FormDialog } from "../../parts/form-dialog.js";
-import { Loading } from "../../parts/loading.js";
-import { useDraft } from "../../parts/use-draft.js";
-import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
+import { useAction } from "../../parts/forms/action.js";
+import { type Closable, FormDialog } from "../../parts/forms/form-dialog.js";
+import { Loading } from "../../parts/frame/loading.js";
+import { useDraft } from "../../parts/forms/use-draft.js";
+import { useRoundTableQuery } from "../../parts/requests/use-round-table-query.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { useReportChange } from "../chair/undo.js";
 import { useCorrectedText } from "../reading/use-corrected-text.js";

@@ -1,8 +1,8 @@
 import { type ReactNode, useEffect } from "react";
 import { t } from "../../messages/messages.js";
-import { Dialog, useDialogs } from "../../parts/dialog.js";
-import { type Closable, FormDialog } from "../../parts/form-dialog.js";
-import { Loading } from "../../parts/loading.js";
+import { Dialog, useDialogs } from "../../parts/forms/dialog.js";
+import { type Closable, FormDialog } from "../../parts/forms/form-dialog.js";
+import { Loading } from "../../parts/frame/loading.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { useReportChange, useUndo } from "../chair/undo.js";
 import { useDiscuss } from "../chair/use-discuss.js";

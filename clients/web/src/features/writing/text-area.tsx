@@ -1,6 +1,6 @@
 import { type ComponentProps, useEffect, useRef, useState } from "react";
-import { LimitedTextarea } from "../../parts/limited-field.js";
-import type { DraftField } from "../../parts/use-draft.js";
+import { LimitedTextarea } from "../../parts/forms/limited-field.js";
+import type { DraftField } from "../../parts/forms/use-draft.js";
 import { useFormattedPaste } from "../pasting/use-formatted-paste.js";
 
 /** From this many characters on, storing the draft and drawing its reading take too long to happen with each key. */

@@ -3,10 +3,10 @@ import { useId, useState } from "react";
 import type { WritingIdeaFragment as Idea } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
 import { Icon } from "../../parts/icon.js";
-import { Loading } from "../../parts/loading.js";
+import { Loading } from "../../parts/frame/loading.js";
 import { nameOf } from "../../parts/names.js";
-import { titleOf } from "../../parts/topic-title.js";
-import type { DraftField } from "../../parts/use-draft.js";
+import { titleOf } from "../../parts/round-table/topic-title.js";
+import type { DraftField } from "../../parts/forms/use-draft.js";
 import { attributesOf, Label, useTranslated } from "../translation/translated.js";
 import { useTopicIdeas } from "./use-topic-ideas.js";
 

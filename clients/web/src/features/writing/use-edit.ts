@@ -1,7 +1,7 @@
 import { useMemo, useState } from "react";
 import type { ConflictFieldsFragment } from "../../api/generated/types.js";
-import type { Outcome } from "../../parts/action.js";
-import { useDraft } from "../../parts/use-draft.js";
+import type { Outcome } from "../../parts/forms/action.js";
+import { useDraft } from "../../parts/forms/use-draft.js";
 import { type CorrectedText, useCorrectedText } from "../reading/use-corrected-text.js";
 
 /** A text as the server has it. */

@@ -1,8 +1,8 @@
 import { WritingCreateDraftDocument, WritingDiscardDraftDocument } from "../../api/generated/writing.js";
 import { t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
+import { useAction } from "../../parts/forms/action.js";
 import { writingLanguage } from "../chair/writing-language.js";
-import { useSend } from "../../parts/use-send.js";
+import { useSend } from "../../parts/forms/use-send.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { useReportChange } from "../chair/undo.js";
 

@@ -6,9 +6,9 @@ import {
   WritingProposeDraftDocument,
   WritingSaveDraftDocument,
 } from "../../api/generated/writing.js";
-import { useAction } from "../../parts/action.js";
-import { usePolledQuery } from "../../parts/use-polled-query.js";
-import { useWrittenLanguage } from "../../parts/language-choice.js";
+import { useAction } from "../../parts/forms/action.js";
+import { usePolledQuery } from "../../parts/requests/use-polled-query.js";
+import { useWrittenLanguage } from "../../parts/languages/language-choice.js";
 import { useEdit } from "./use-edit.js";
 
 export type PrivateDraft = PrivateDraftFieldsFragment;

@@ -1,5 +1,5 @@
 import { WritingReviseTextDocument } from "../../api/generated/writing.js";
-import { useAction } from "../../parts/action.js";
+import { useAction } from "../../parts/forms/action.js";
 import { type Saved, useEdit } from "./use-edit.js";
 
 /** The user's edit of a proposed text. Saving merges it with the versions that colleagues have written meanwhile. */

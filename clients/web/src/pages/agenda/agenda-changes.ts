@@ -1,5 +1,5 @@
 import type { AgendaItemInput, AgendaItemKind, AgendaPlanQuery, Locale } from "../../api/generated/types.js";
-import { findSaved, isSame, rebase } from "../../parts/rebase.js";
+import { findSaved, isSame, rebase } from "../../parts/forms/rebase.js";
 import { originalOf, readTitles, type Titles, writeTitles } from "../../features/planning/titles.js";
 
 export type RoundTable = NonNullable<AgendaPlanQuery["roundTable"]>;

@@ -1,11 +1,11 @@
 import { useRef, useState } from "react";
 import type { AgendaItemKind } from "../../api/generated/types.js";
 import { locale, t } from "../../messages/messages.js";
-import { enumLabel, idempotencyKey } from "../../parts/action.js";
+import { enumLabel, idempotencyKey } from "../../parts/forms/action.js";
 import { useTimes } from "../../parts/app-context.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
-import { ItemOrigin } from "../../parts/item-origin.js";
-import { move, MoveButtons } from "../../parts/move-buttons.js";
+import { ItemOrigin } from "../../parts/round-table/item-origin.js";
+import { move, MoveButtons } from "../../parts/forms/move-buttons.js";
 import type { ItemValues, RoundTable } from "./agenda-changes.js";
 import { SourcesDialog } from "./sources-dialog.js";
 import { TitleFields } from "../../features/planning/title-fields.js";

@@ -4,13 +4,13 @@ import { Link } from "wouter";
 import { AgendaPlanDocument, ChangeAgendaDocument } from "../../api/generated/planning.js";
 import { list } from "../../messages/formats.js";
 import { locale, t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
+import { useAction } from "../../parts/forms/action.js";
 import { TimesProvider } from "../../parts/app-context.js";
 import { MissingPage } from "../../features/frame/missing-page.js";
 import { PageStrip } from "../../features/frame/page-strip.js";
-import { ToOverview } from "../../parts/to-overview.js";
-import { useDraft } from "../../parts/use-draft.js";
-import { useQuery } from "../../parts/use-query.js";
+import { ToOverview } from "../../parts/frame/to-overview.js";
+import { useDraft } from "../../parts/forms/use-draft.js";
+import { useQuery } from "../../parts/requests/use-query.js";
 import {
   type AgendaDraft,
   itemsOf,
@@ -22,7 +22,7 @@ import {
 } from "./agenda-changes.js";
 import { AgendaItems } from "./agenda-items.js";
 import { ChangesBar } from "../../features/planning/changes-bar.js";
-import { isSame } from "../../parts/rebase.js";
+import { isSame } from "../../parts/forms/rebase.js";
 import { writeTitles } from "../../features/planning/titles.js";
 
 /** Where the chair and the secretariat change the agenda of a round table. */

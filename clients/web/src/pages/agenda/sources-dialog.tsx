@@ -1,11 +1,11 @@
 import { useState } from "react";
 import { AgendaSourcesDocument, ChairSetSourcesDocument } from "../../api/generated/planning.js";
 import { locale, t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
-import { Dialog } from "../../parts/dialog.js";
-import { Loading } from "../../parts/loading.js";
+import { useAction } from "../../parts/forms/action.js";
+import { Dialog } from "../../parts/forms/dialog.js";
+import { Loading } from "../../parts/frame/loading.js";
 import { Problem } from "../../parts/problem.js";
-import { useQuery } from "../../parts/use-query.js";
+import { useQuery } from "../../parts/requests/use-query.js";
 import type { RoundTable } from "./agenda-changes.js";
 
 interface SourcesDialogProps {

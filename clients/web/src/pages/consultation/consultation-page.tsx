@@ -5,7 +5,7 @@ import { locale, t } from "../../messages/messages.js";
 import { TimesProvider } from "../../parts/app-context.js";
 import { MissingPage } from "../../features/frame/missing-page.js";
 import { PageStrip } from "../../features/frame/page-strip.js";
-import { useQuery } from "../../parts/use-query.js";
+import { useQuery } from "../../parts/requests/use-query.js";
 import { Empty } from "../../parts/empty.js";
 import { Heading } from "../../features/consultation/heading.js";
 import { PrintButton } from "../../features/consultation/print-button.js";

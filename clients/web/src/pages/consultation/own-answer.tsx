@@ -3,7 +3,7 @@ import { Link } from "wouter";
 import { DelegateReopenAnswerDocument } from "../../api/generated/consultation.js";
 import { list } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
+import { useAction } from "../../parts/forms/action.js";
 import { useTimes } from "../../parts/app-context.js";
 import { Problem } from "../../parts/problem.js";
 import { showRevision } from "../../parts/text/revised-meanwhile.js";

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from "react";
 import { t } from "../../messages/messages.js";
-import { LimitedTextarea } from "../../parts/limited-field.js";
-import { type DraftField, useDraft } from "../../parts/use-draft.js";
+import { LimitedTextarea } from "../../parts/forms/limited-field.js";
+import { type DraftField, useDraft } from "../../parts/forms/use-draft.js";
 import { Difference } from "../../parts/text/revised-meanwhile.js";
 import { wordsOf } from "../../features/consultation/answer-text.js";
 import type { Part, Question } from "../../features/consultation/types.js";

@@ -1,9 +1,9 @@
 import { useRef, useState, useSyncExternalStore } from "react";
 import { DelegateSaveAnswerPartDocument, DelegateSubmitAnswerDocument } from "../../api/generated/consultation.js";
 import { t } from "../../messages/messages.js";
-import type { Outcome } from "../../parts/action.js";
+import type { Outcome } from "../../parts/forms/action.js";
 import { useApp } from "../../parts/app-context.js";
-import { useSend } from "../../parts/use-send.js";
+import { useSend } from "../../parts/forms/use-send.js";
 import type { Consultation } from "../../features/consultation/types.js";
 import { choicesIn, draftName, partOf, toDraft } from "./answer-drafts.js";
 

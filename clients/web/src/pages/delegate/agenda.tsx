@@ -1,10 +1,10 @@
 import { type ComponentProps, Suspense } from "react";
 import { DelegateAgendaOriginsDocument } from "../../api/generated/delegate.js";
 import { PrivateDraftsDocument } from "../../api/generated/private-drafts.js";
-import { enumLabel } from "../../parts/action.js";
-import { ItemOrigin } from "../../parts/item-origin.js";
-import { usePolledQuery } from "../../parts/use-polled-query.js";
-import { useQuery } from "../../parts/use-query.js";
+import { enumLabel } from "../../parts/forms/action.js";
+import { ItemOrigin } from "../../parts/round-table/item-origin.js";
+import { usePolledQuery } from "../../parts/requests/use-polled-query.js";
+import { useQuery } from "../../parts/requests/use-query.js";
 import { locale, t } from "../../messages/messages.js";
 import { Breakout } from "./breakout.js";
 import { useView } from "../../features/delegation/place.js";

@@ -1,13 +1,13 @@
 import { useEffect, useRef, useState } from "react";
 import { DelegateAcceptAmendmentDocument } from "../../api/generated/delegate.js";
-import { enumLabel, useAction } from "../../parts/action.js";
+import { enumLabel, useAction } from "../../parts/forms/action.js";
 import { nameOf } from "../../parts/names.js";
 import { changeOf } from "../../parts/text/change-of.js";
 import { AmendmentWords } from "../../features/translation/amendment-words.js";
 import { numberOf } from "../../parts/text/voting-order.js";
 import { t } from "../../messages/messages.js";
-import { Confirmation } from "../../parts/confirmation.js";
-import { Dialogs } from "../../parts/dialog.js";
+import { Confirmation } from "../../parts/forms/confirmation.js";
+import { Dialogs } from "../../parts/forms/dialog.js";
 import { EnteredByStaff } from "../../features/amendments/entered-by-staff.js";
 import type { Text } from "../../features/delegation/text-query.js";
 import { maySpeakForDelegation, type Viewer } from "../../features/delegation/viewer.js";

@@ -1,10 +1,10 @@
 import type { ComponentProps } from "react";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
-import { useIsWriting } from "../../parts/use-draft.js";
-import { ideaDraft, ticksDraft } from "../../features/breakout/draft-names.js";
+import { useIsWriting } from "../../parts/forms/use-draft.js";
+import { ideaDraft, ticksDraft } from "../../features/breakout/state/draft-names.js";
 import { currentItem, isOver, maySpeakForDelegation, type RoundTable } from "../../features/delegation/viewer.js";
-import { PhoneBreakout } from "../../features/breakout/phone.js";
-import { Unsent } from "../../features/breakout/unsent.js";
+import { PhoneBreakout } from "../../features/breakout/participation/phone.js";
+import { Unsent } from "../../features/breakout/participation/unsent.js";
 
 /** The breakout of an agenda item. */
 export function Breakout(props: Omit<ComponentProps<typeof PhoneBreakout>, "maySpeak" | "isSittingOver">) {

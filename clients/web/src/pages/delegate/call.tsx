@@ -3,7 +3,7 @@ import type { Asked } from "../../features/delegation/asked.js";
 import { useWatchedBallot } from "../../features/delegation/ballot-query.js";
 import { type Key, t } from "../../messages/messages.js";
 import { announce } from "../../parts/announcer.js";
-import { Countdown } from "../../parts/countdown.js";
+import { Countdown } from "../../parts/time/countdown.js";
 
 /** For each kind: what the banner says, its verb, and the part of the tab "Now" that it leads to. */
 const CALLS: Readonly<Record<Asked["kind"], readonly [words: Key, verb: Key, selector: string]>> = {

@@ -3,13 +3,13 @@ import { DelegateTextChangesDocument } from "../../api/generated/delegate.js";
 import { ofText } from "../../live/event-subjects.js";
 import type { DelegateTextChangesQuery } from "../../api/generated/types.js";
 import { useTimes } from "../../parts/app-context.js";
-import { enumLabel } from "../../parts/action.js";
-import { Select } from "../../parts/select.js";
+import { enumLabel } from "../../parts/forms/action.js";
+import { Select } from "../../parts/forms/select.js";
 import { LONG_SPREAD } from "../../live/round-table-feed.js";
-import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
+import { useRoundTableQuery } from "../../parts/requests/use-round-table-query.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { t } from "../../messages/messages.js";
-import { Loading } from "../../parts/loading.js";
+import { Loading } from "../../parts/frame/loading.js";
 import type { Text } from "../../features/delegation/text-query.js";
 
 type Change = NonNullable<DelegateTextChangesQuery["recommendation"]>["currentVersion"]["diff"][number];

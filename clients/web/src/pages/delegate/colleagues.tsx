@@ -1,11 +1,11 @@
-import { enumLabel } from "../../parts/action.js";
+import { enumLabel } from "../../parts/forms/action.js";
 import { nameOf } from "../../parts/names.js";
 import { t } from "../../messages/messages.js";
-import { Subject } from "./ballot-card.js";
+import { Subject } from "./voting/ballot-card.js";
 import { useBallot } from "../../features/delegation/ballot-query.js";
-import { ChangePresence } from "./presence.js";
+import { ChangePresence } from "./voting/presence.js";
 import { isOver, type Viewer } from "../../features/delegation/viewer.js";
-import { RecordedVote } from "./recorded-vote.js";
+import { RecordedVote } from "./voting/recorded-vote.js";
 
 /** The members of the delegation and whether they may vote, and the delegation's votes. */
 export function Colleagues({ viewer, ballots }: { readonly viewer: Viewer; readonly ballots: readonly string[] }) {

@@ -1,16 +1,16 @@
 import { useEffect, useRef, useState } from "react";
 import { DelegateEndSpeechDocument } from "../../api/generated/delegate.js";
 import { announceNow } from "../../parts/announcer.js";
-import { useAction } from "../../parts/action.js";
-import { interruptedBy } from "../../parts/interrupted.js";
+import { useAction } from "../../parts/forms/action.js";
+import { interruptedBy } from "../../parts/round-table/interrupted.js";
 import { nameOf } from "../../parts/names.js";
-import { useSecondsLeft, useSecondsSpoken } from "../../parts/speaking-time.js";
+import { useSecondsLeft, useSecondsSpoken } from "../../parts/round-table/speaking-time.js";
 import { minutes } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { vibrate } from "./notifications.js";
 import { currentItem, type Viewer } from "../../features/delegation/viewer.js";
-import { Confirmation } from "../../parts/confirmation.js";
-import { NewRuling } from "../../parts/ruling.js";
+import { Confirmation } from "../../parts/forms/confirmation.js";
+import { NewRuling } from "../../parts/round-table/ruling.js";
 
 /** Tells the delegation that it has the floor for a speech. On a phone, it fills the screen. */
 export function FloorScreen({ viewer }: { readonly viewer: Viewer }) {

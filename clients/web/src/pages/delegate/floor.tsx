@@ -1,15 +1,15 @@
 import { useState } from "react";
 import { DelegateRequestFloorDocument, DelegateWithdrawRequestDocument } from "../../api/generated/delegate.js";
 import type { InterventionKind } from "../../api/generated/types.js";
-import { Absent } from "../../parts/absent.js";
-import { enumLabel, useAction } from "../../parts/action.js";
+import { Absent } from "../../parts/round-table/absent.js";
+import { enumLabel, useAction } from "../../parts/forms/action.js";
 import { nameOf } from "../../parts/names.js";
 import { t } from "../../messages/messages.js";
 import { SpeakerLine } from "./line.js";
 import { currentBallots, type Item, type Viewer, currentText } from "../../features/delegation/viewer.js";
 import { Problem } from "../../parts/problem.js";
-import { Confirmation } from "../../parts/confirmation.js";
-import { RulingNotice } from "../../parts/ruling.js";
+import { Confirmation } from "../../parts/forms/confirmation.js";
+import { RulingNotice } from "../../parts/round-table/ruling.js";
 
 const KINDS: readonly InterventionKind[] = [
   "STATEMENT",

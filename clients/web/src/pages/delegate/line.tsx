@@ -1,8 +1,8 @@
 import type { ReactNode } from "react";
-import { enumLabel } from "../../parts/action.js";
-import { Countdown } from "../../parts/countdown.js";
+import { enumLabel } from "../../parts/forms/action.js";
+import { Countdown } from "../../parts/time/countdown.js";
 import { Icon, type IconName } from "../../parts/icon.js";
-import { interruptedBy } from "../../parts/interrupted.js";
+import { interruptedBy } from "../../parts/round-table/interrupted.js";
 import { nameOf } from "../../parts/names.js";
 import { t } from "../../messages/messages.js";
 import type { Viewer } from "../../features/delegation/viewer.js";

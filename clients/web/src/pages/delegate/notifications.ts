@@ -4,7 +4,7 @@ import { queryServer } from "../../live/repeated-queries.js";
 import { announce, announceNow } from "../../parts/announcer.js";
 import { useApp, useTimes } from "../../parts/app-context.js";
 import { decisionSentence } from "../../parts/ballot/decision-sentences.js";
-import { useSecondsUntil } from "../../parts/countdown.js";
+import { useSecondsUntil } from "../../parts/time/countdown.js";
 import { t } from "../../messages/messages.js";
 import { useWatchedBallot } from "../../features/delegation/ballot-query.js";
 import {
@@ -14,8 +14,8 @@ import {
   listedBallots,
   type Viewer,
 } from "../../features/delegation/viewer.js";
-import { submissionMessage } from "./submission-message.js";
-import { voteSenderOf } from "./vote-sender.js";
+import { submissionMessage } from "./voting/submission-message.js";
+import { voteSenderOf } from "./voting/vote-sender.js";
 
 /** Remaining seconds that are announced. */
 const ANNOUNCED_SECONDS = [60, 30, 10];

@@ -2,15 +2,15 @@ import { useEffect, useState } from "react";
 import { RESULT_WHILE_DRAFTING } from "../../parts/text/focus.js";
 import { useApp, useFeed, useFeedState, useTimes } from "../../parts/app-context.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
-import { enumLabel } from "../../parts/action.js";
-import { useIsWriting } from "../../parts/use-draft.js";
+import { enumLabel } from "../../parts/forms/action.js";
+import { useIsWriting } from "../../parts/forms/use-draft.js";
 import { useHeld } from "../../parts/use-held.js";
 import { t } from "../../messages/messages.js";
 import { useComingDay } from "../../features/delegation/coming-day.js";
 import { useFreshResult } from "../../features/delegation/use-fresh-result.js";
-import { BallotCard } from "./ballot-card.js";
-import { BallotList } from "./ballot-list.js";
-import { objectionDraft } from "./consensus.js";
+import { BallotCard } from "./voting/ballot-card.js";
+import { BallotList } from "./voting/ballot-list.js";
+import { objectionDraft } from "./voting/consensus.js";
 import { Breakout, UnsentOfBreakouts } from "./breakout.js";
 import { Coming } from "./coming.js";
 import { isLeftBehind } from "../../features/moving/destination.js";
@@ -18,7 +18,7 @@ import { CommentCount } from "./comment-count.js";
 import { Ended } from "./ended.js";
 import { LeftOut } from "./region/left-out.js";
 import { RegionBreakout } from "./region-breakout.js";
-import { CheckIn } from "./presence.js";
+import { CheckIn } from "./voting/presence.js";
 import {
   ballotsInOrder,
   breakoutItem,
@@ -38,11 +38,11 @@ import {
 import { PriorityTable } from "../../features/priority-table/shown-table.js";
 import { TextsToDecide } from "../../features/priority-table/texts-to-decide.js";
 import { PhoneCards } from "../../features/report-back/phone-cards.js";
-import { restsOnCards } from "../../parts/rests-on-cards.js";
+import { restsOnCards } from "../../parts/round-table/rests-on-cards.js";
 import { AudiencePresentation } from "../../features/presentation/audience.js";
 import { PhoneDrafting } from "../../features/drafting/phone.js";
-import { NewRuling } from "../../parts/ruling.js";
-import { reservationDraft } from "./reservation-form.js";
+import { NewRuling } from "../../parts/round-table/ruling.js";
+import { reservationDraft } from "./voting/reservation-form.js";
 
 interface NowProps {
   readonly viewer: Viewer;

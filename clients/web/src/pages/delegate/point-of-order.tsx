@@ -1,7 +1,7 @@
 import { useEffect } from "react";
 import { DelegateWithdrawRequestDocument } from "../../api/generated/delegate.js";
 import { t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
+import { useAction } from "../../parts/forms/action.js";
 import { announceNow } from "../../parts/announcer.js";
 import { Problem } from "../../parts/problem.js";
 

@@ -1,4 +1,4 @@
-import { useBreakout } from "../../features/breakout/use-breakout.js";
+import { useBreakout } from "../../features/breakout/state/use-breakout.js";
 import { useView } from "../../features/delegation/place.js";
 import type { Item, Viewer } from "../../features/delegation/viewer.js";
 import { currentTexts } from "../../features/region-step/region-texts.js";

@@ -11,8 +11,8 @@ import {
   whyPersonMayNotVote,
 } from "../../features/delegation/viewer.js";
 import { t } from "../../messages/messages.js";
-import { interruptedBy } from "../../parts/interrupted.js";
-import { enumLabel } from "../../parts/action.js";
+import { interruptedBy } from "../../parts/round-table/interrupted.js";
+import { enumLabel } from "../../parts/forms/action.js";
 import { nameOf } from "../../parts/names.js";
 import { RequestStatement } from "./floor.js";
 import { Line, SpeakerLine } from "./line.js";

@@ -6,9 +6,9 @@ import {
   DelegateWithdrawTextDocument,
 } from "../../api/generated/delegate.js";
 import { t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
+import { useAction } from "../../parts/forms/action.js";
 import { Problem } from "../../parts/problem.js";
-import { Confirmation } from "../../parts/confirmation.js";
+import { Confirmation } from "../../parts/forms/confirmation.js";
 import type { Text } from "../../features/delegation/text-query.js";
 import { isOver, maySpeakForDelegation, type Viewer } from "../../features/delegation/viewer.js";
 

@@ -2,7 +2,7 @@ import { useRef } from "react";
 import { commentDraft } from "../../features/comments/comment-draft.js";
 import { currentItem, currentText, type Item, type RoundTable, type Viewer } from "../../features/delegation/viewer.js";
 import { t } from "../../messages/messages.js";
-import { useIsWriting } from "../../parts/use-draft.js";
+import { useIsWriting } from "../../parts/forms/use-draft.js";
 import { useHeld } from "../../parts/use-held.js";
 import { TextPanel } from "./text.js";
 

@@ -8,7 +8,7 @@ import { ballotsInOrder, itemInHand, type Viewer } from "../../features/delegati
 import { StrawPollWatcher } from "../../features/straw-poll/watcher.js";
 import { PresentationWatcher } from "../../features/presentation/watcher.js";
 import { DraftingWatcher } from "../../features/drafting/watcher.js";
-import { BreakoutWatcher } from "../../features/breakout/watcher.js";
+import { BreakoutWatcher } from "../../features/breakout/state/watcher.js";
 
 /** Returns what is asked of the user. The page must draw `watchers`, which collect the facts. */
 export function useAsked(

@@ -12,7 +12,7 @@ import { queryServer } from "../../live/repeated-queries.js";
 import type { RoundTableFeed } from "../../live/round-table-feed.js";
 import { locale } from "../../messages/messages.js";
 import { useApp, useFeed, useFeedState } from "../../parts/app-context.js";
-import { useRoomFeed } from "../../parts/use-round-table-feed.js";
+import { useRoomFeed } from "../../parts/requests/use-round-table-feed.js";
 
 const changesSeats = ofType(/^(Seats|Delegation)ChangedEvent/);
 const changesPlace = ofType(/^SplitChangedEvent/);

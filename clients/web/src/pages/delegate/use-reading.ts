@@ -3,8 +3,8 @@ import { commentDraft } from "../../features/comments/comment-draft.js";
 import { t } from "../../messages/messages.js";
 import { announce } from "../../parts/announcer.js";
 import { focusedText } from "../../parts/text/focus.js";
-import { useTextLink } from "../../parts/use-text-link.js";
-import { useIsWriting } from "../../parts/use-draft.js";
+import { useTextLink } from "../../parts/round-table/use-text-link.js";
+import { useIsWriting } from "../../parts/forms/use-draft.js";
 import { openViews, type Place, placesAt, type Tab } from "../../features/delegation/place.js";
 import { breakoutItem, currentItem, hasEnding, type RoundTable, votedTexts } from "../../features/delegation/viewer.js";
 

@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
 import { useFeed } from "../../parts/app-context.js";
-import { RESULT_DURATION, useStrawPollId } from "../../parts/use-straw-poll-id.js";
+import { RESULT_DURATION, useStrawPollId } from "../../parts/requests/use-straw-poll-id.js";
 
 /** Like `useStrawPollId`, but a closed straw poll comes back for a moment when the chair corrects or discards it. */
 export function useShownStrawPollId(roundTable: Parameters<typeof useStrawPollId>[0]): string | undefined {

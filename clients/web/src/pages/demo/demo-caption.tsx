@@ -4,7 +4,7 @@ import { DemoPlenaryDocument } from "../../api/generated/demo.js";
 import type { Session } from "../../api/session.js";
 import { locale, t } from "../../messages/messages.js";
 import type { Visit } from "../../parts/demo-visit.js";
-import { usePolledQuery } from "../../parts/use-polled-query.js";
+import { usePolledQuery } from "../../parts/requests/use-polled-query.js";
 import { captionOf, lastJoined } from "./caption.js";
 import { useEntrance } from "./use-entrance.js";
 import { useHasStopped } from "./use-has-stopped.js";

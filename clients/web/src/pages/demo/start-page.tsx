@@ -3,7 +3,7 @@ import type { CSSProperties } from "react";
 import { language, t } from "../../messages/messages.js";
 import { Mark } from "../../parts/ballot/mark.js";
 import { Icon } from "../../parts/icon.js";
-import { VisitorStrip } from "../../parts/strip.js";
+import { VisitorStrip } from "../../parts/frame/strip.js";
 import { AccessCodeForm, type AccessCodeFormProps } from "../sign-in/access-code-form.js";
 import { useSingleSignOn } from "../sign-in/sign-in.js";
 import { ROLES, useEntrance } from "./use-entrance.js";

@@ -1,8 +1,12 @@
 import { use } from "react";
-import { usePriorityActions, useQuestionActions, useTopicActions } from "../../features/breakout/board-actions.js";
-import { BoardContext } from "../../features/breakout/board-context.js";
-import { useTimerActions } from "../../features/breakout/board-timer.js";
-import { usePrioritiesAloud } from "../../features/breakout/priorities-aloud.js";
+import {
+  usePriorityActions,
+  useQuestionActions,
+  useTopicActions,
+} from "../../features/breakout/board/board-actions.js";
+import { BoardContext } from "../../features/breakout/board/board-context.js";
+import { useTimerActions } from "../../features/breakout/board/board-timer.js";
+import { usePrioritiesAloud } from "../../features/breakout/board/priorities-aloud.js";
 import { action, type ChairAction, unless, useNeeds } from "../../features/chair/actions.js";
 import { usePanel } from "../../features/chair/panel-context.js";
 import { useProgress } from "../../features/chair/progress.js";
@@ -15,7 +19,7 @@ import { numberIn } from "../../features/drafting/labels.js";
 import { useAnswerAloud } from "../../features/straw-poll/answer-aloud.js";
 import { t } from "../../messages/messages.js";
 import { openAmendments } from "../../parts/text/voting-order.js";
-import { shortTitleOf } from "../../parts/topic-title.js";
+import { shortTitleOf } from "../../parts/round-table/topic-title.js";
 import { useBallot } from "./ballot/ballot-panel.js";
 import { useObjectionAloud, useReservationAloud } from "./ballot/consensus-aloud.js";
 import { useVoteActions } from "./ballot/vote-actions.js";

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from "react";
 import type { RoundTableEvent } from "../../live/event-subjects.js";
 import { t } from "../../messages/messages.js";
-import { enumLabel } from "../../parts/action.js";
+import { enumLabel } from "../../parts/forms/action.js";
 import { announce } from "../../parts/announcer.js";
 import { useFeed, useFeedState } from "../../parts/app-context.js";
 import { decisionSentence } from "../../parts/ballot/decision-sentences.js";

@@ -1,13 +1,13 @@
 import { lazy, Suspense, useEffect } from "react";
 import { FacilitatorRoundTableDocument } from "../../api/generated/facilitator.js";
-import { BoardProvider } from "../../features/breakout/board-provider.js";
+import { BoardProvider } from "../../features/breakout/board/board-provider.js";
 import { PanelProvider, usePanel } from "../../features/chair/panel-context.js";
 import { RoundTableProvider } from "../../features/chair/round-table-context.js";
 import { UndoProvider } from "../../features/chair/undo.js";
 import { FeedProvider, useFeedState } from "../../parts/app-context.js";
-import { Dialogs } from "../../parts/dialog.js";
-import { LoadingPage } from "../../parts/page-loading.js";
-import { useRoomFeed } from "../../parts/use-round-table-feed.js";
+import { Dialogs } from "../../parts/forms/dialog.js";
+import { LoadingPage } from "../../parts/frame/page-loading.js";
+import { useRoomFeed } from "../../parts/requests/use-round-table-feed.js";
 import { Announcements } from "./announcements.js";
 import { Header } from "./header.js";
 import { useEndOfBreak } from "./meeting/use-break.js";

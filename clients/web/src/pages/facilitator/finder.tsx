@@ -2,7 +2,7 @@ import { type KeyboardEvent, useEffect, useId, useState } from "react";
 import { type ChairAction, labelOfAction } from "../../features/chair/actions.js";
 import { PlainDialog } from "../../features/chair/plain-dialog.js";
 import { isKey, t } from "../../messages/messages.js";
-import type { Closable } from "../../parts/form-dialog.js";
+import type { Closable } from "../../parts/forms/form-dialog.js";
 import { searchable } from "../../parts/names.js";
 import { type ActionGroup, useAllActions } from "./all-actions.js";
 import { hasPhrase } from "./has-phrase.js";

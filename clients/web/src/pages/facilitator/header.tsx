@@ -8,7 +8,7 @@ import { t } from "../../messages/messages.js";
 import { guideAddress } from "../../parts/guides.js";
 import { Icon } from "../../parts/icon.js";
 import { Menu } from "../../parts/menu.js";
-import { StatusStrip } from "../../parts/status-strip.js";
+import { StatusStrip } from "../../parts/frame/status-strip.js";
 import { Finder } from "./finder.js";
 import { useMeetingActions, useOwnActions } from "./meeting/meeting-actions.js";
 import { ShortcutsDialog, useShortcuts } from "./shortcuts.js";

@@ -3,10 +3,10 @@ import {
   FacilitatorCloseSpeakersListDocument,
   FacilitatorOpenSpeakersListDocument,
 } from "../../api/generated/facilitator-actions.js";
-import { BoardContext } from "../../features/breakout/board-context.js";
-import { LoadingBoard } from "../../features/breakout/board-provider.js";
-import { QuestionForm } from "../../features/breakout/board-question.js";
-import { Board } from "../../features/breakout/board.js";
+import { BoardContext } from "../../features/breakout/board/board-context.js";
+import { LoadingBoard } from "../../features/breakout/board/board-provider.js";
+import { QuestionForm } from "../../features/breakout/board/board-question.js";
+import { Board } from "../../features/breakout/board/board.js";
 import { useNeeds } from "../../features/chair/actions.js";
 import { usePanel } from "../../features/chair/panel-context.js";
 import { useRoundTable } from "../../features/chair/round-table-context.js";

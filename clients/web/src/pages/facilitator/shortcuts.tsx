@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
 import { tryToStore } from "../../api/try-to-store.js";
-import { Dialog, useDialogs } from "../../parts/dialog.js";
+import { Dialog, useDialogs } from "../../parts/forms/dialog.js";
 import { t } from "../../messages/messages.js";
 
 /** What each key moves the focus to. No key acts by itself, so a wrong one does no harm. */

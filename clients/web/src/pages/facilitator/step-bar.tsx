@@ -1,12 +1,12 @@
 import { Fragment, type ReactNode } from "react";
-import { AskForIdeasStep } from "../../features/breakout/board-question.js";
+import { AskForIdeasStep } from "../../features/breakout/board/board-question.js";
 import {
   AskForPrioritiesStep,
   CloseRankingStep,
   WaitForIdeasStep,
   ReportPrioritiesStep,
   WriteTextStep,
-} from "../../features/breakout/board-steps.js";
+} from "../../features/breakout/board/board-steps.js";
 import { NextButton } from "../../features/chair/next-button.js";
 import { nextStep, type Step } from "../../features/chair/next-step.js";
 import { useProgress } from "../../features/chair/progress.js";

@@ -1,5 +1,5 @@
 import { use, useEffect, useRef } from "react";
-import { BoardContext } from "../../features/breakout/board-context.js";
+import { BoardContext } from "../../features/breakout/board/board-context.js";
 import { usePanel } from "../../features/chair/panel-context.js";
 import type { Place } from "../../features/chair/place.js";
 import { useRoundTable } from "../../features/chair/round-table-context.js";

@@ -1,6 +1,6 @@
 import { Suspense, use, useLayoutEffect, useRef } from "react";
-import { BoardContext } from "../../features/breakout/board-context.js";
-import { BoardRanking } from "../../features/breakout/board-ranking.js";
+import { BoardContext } from "../../features/breakout/board/board-context.js";
+import { BoardRanking } from "../../features/breakout/board/board-ranking.js";
 import { ActionMenu } from "../../features/chair/action-menu.js";
 import { useProgress } from "../../features/chair/progress.js";
 import { isUndecided } from "../../features/chair/questions.js";

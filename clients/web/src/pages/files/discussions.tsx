@@ -2,8 +2,8 @@ import { useState } from "react";
 import { RoundTableDiscussionFilesDocument } from "../../api/generated/files.js";
 import { Downloads } from "../../features/files/downloads.js";
 import { locale, t } from "../../messages/messages.js";
-import { Loading } from "../../parts/loading.js";
-import { useQuery } from "../../parts/use-query.js";
+import { Loading } from "../../parts/frame/loading.js";
+import { useQuery } from "../../parts/requests/use-query.js";
 
 interface DiscussionsProps {
   readonly roundTableId: string;

@@ -1,10 +1,10 @@
 import { useState } from "react";
 import { MastheadRemoveEmblemDocument } from "../../api/generated/files.js";
 import { type Key, t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
+import { useAction } from "../../parts/forms/action.js";
 import { useApp } from "../../parts/app-context.js";
 import { Problem } from "../../parts/problem.js";
-import { Confirmation } from "../../parts/confirmation.js";
+import { Confirmation } from "../../parts/forms/confirmation.js";
 
 interface EmblemFieldProps {
   readonly conferenceId: string;

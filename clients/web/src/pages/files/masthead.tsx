@@ -2,10 +2,10 @@ import { type FormEvent, useState } from "react";
 import { MastheadDocument, MastheadSetNameDocument } from "../../api/generated/files.js";
 import type { MastheadFieldsFragment } from "../../api/generated/types.js";
 import { type Language, LANGUAGE_NAMES, LANGUAGES, t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
-import { LimitedInput } from "../../parts/limited-field.js";
+import { useAction } from "../../parts/forms/action.js";
+import { LimitedInput } from "../../parts/forms/limited-field.js";
 import { Problem } from "../../parts/problem.js";
-import { useQuery } from "../../parts/use-query.js";
+import { useQuery } from "../../parts/requests/use-query.js";
 import { EmblemField } from "./emblem-field.js";
 
 /** Where the secretariat names the organisation and uploads its emblem. */

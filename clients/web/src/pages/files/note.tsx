@@ -2,10 +2,10 @@ import { type FormEvent, useEffect, useRef } from "react";
 import { RecordSaveNoteDocument } from "../../api/generated/files.js";
 import type { RecordFieldsFragment } from "../../api/generated/types.js";
 import { language, LANGUAGE_NAMES, locale, t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
-import { LimitedTextarea } from "../../parts/limited-field.js";
+import { useAction } from "../../parts/forms/action.js";
+import { LimitedTextarea } from "../../parts/forms/limited-field.js";
 import { Problem } from "../../parts/problem.js";
-import { type DraftField, useDraft } from "../../parts/use-draft.js";
+import { type DraftField, useDraft } from "../../parts/forms/use-draft.js";
 import { useFormattedPaste } from "../../features/pasting/use-formatted-paste.js";
 
 export type Section = RecordFieldsFragment["sections"][number];

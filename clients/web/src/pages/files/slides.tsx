@@ -4,8 +4,8 @@ import { SlidesButtons } from "../../features/presentation/about.js";
 import { list } from "../../messages/formats.js";
 import { locale, t } from "../../messages/messages.js";
 import { AnchorHeading } from "../../parts/anchor-heading.js";
-import { Loading } from "../../parts/loading.js";
-import { useQuery } from "../../parts/use-query.js";
+import { Loading } from "../../parts/frame/loading.js";
+import { useQuery } from "../../parts/requests/use-query.js";
 
 /** The slides of each round table are a query of their own. With more round tables, they wait for a click. */
 const OPEN_TABLES = 10;

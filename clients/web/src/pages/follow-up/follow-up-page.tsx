@@ -5,7 +5,7 @@ import { TimesProvider } from "../../parts/app-context.js";
 import { MissingPage } from "../../features/frame/missing-page.js";
 import { PageStrip } from "../../features/frame/page-strip.js";
 import { useCorrigendumChanges } from "../../features/corrigenda/use-corrigendum-changes.js";
-import { useQuery } from "../../parts/use-query.js";
+import { useQuery } from "../../parts/requests/use-query.js";
 import { FollowUp } from "../../features/follow-up/follow-up.js";
 
 const Secretariat = lazy(() => import("../secretariat/secretariat.js"));

@@ -5,19 +5,19 @@ import { HALL_KEY } from "../../api/session.js";
 import { tryToStore } from "../../api/try-to-store.js";
 import { ofBallot, ofText, ofType } from "../../live/event-subjects.js";
 import { TimesProvider, useApp, useFeed, useFeedState } from "../../parts/app-context.js";
-import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
+import { useRoundTableQuery } from "../../parts/requests/use-round-table-query.js";
 import { locale, t } from "../../messages/messages.js";
 import { causeOf } from "../../parts/failure.js";
-import { useRoundTableData } from "../../parts/use-round-table-data.js";
+import { useRoundTableData } from "../../parts/requests/use-round-table-data.js";
 import { Header } from "./header.js";
 import { useProjector } from "./projector.js";
 import type { HallRoundTable } from "../../features/hall/types.js";
-import { sceneOf } from "./scene.js";
+import { sceneOf } from "./scenes/scene.js";
 import { type HallContent, Stage } from "./stage.js";
-import { NextSpeakers } from "./speaker-scene.js";
+import { NextSpeakers } from "./scenes/speaker-scene.js";
 import { useMoving } from "../../features/moving/use-moving.js";
 import { HallLanguagesProvider, useLoadedLanguages } from "../../features/hall/hall-languages.js";
-import { NewRuling } from "../../parts/ruling.js";
+import { NewRuling } from "../../parts/round-table/ruling.js";
 
 /** Events that change the list of delegations or reservations. With the declaration, the votes by name become visible. */
 const CHANGES_BALLOT = /^(Admitted|DelegationsPassedOver|VoteIntention|DecisionDeclared|BallotCancelled)/;

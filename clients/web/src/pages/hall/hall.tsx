@@ -2,12 +2,12 @@ import "./hall.css";
 import "./phone.css";
 import { HallRoundTableDocument } from "../../api/generated/hall.js";
 import { MyAdmissionDocument } from "../../api/generated/session.js";
-import { useRoomFeed } from "../../parts/use-round-table-feed.js";
+import { useRoomFeed } from "../../parts/requests/use-round-table-feed.js";
 import { FeedProvider } from "../../parts/app-context.js";
 import { t } from "../../messages/messages.js";
 import { causeOf } from "../../parts/failure.js";
 import { HallScreen } from "./hall-screen.js";
-import { useQuery } from "../../parts/use-query.js";
+import { useQuery } from "../../parts/requests/use-query.js";
 import { ObserverRequired } from "./observer-required.js";
 
 /**

@@ -5,7 +5,7 @@ import { number } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { nameOf } from "../../parts/names.js";
 import logo from "../../style/favicon.svg";
-import { kindKey, SpeakerClock } from "./speaker-scene.js";
+import { kindKey, SpeakerClock } from "./scenes/speaker-scene.js";
 import type { HallContent } from "./stage.js";
 
 /** After this time without updates, in milliseconds, the figures of an open ballot are marked as paused. */

@@ -1,6 +1,6 @@
 import { Link } from "wouter";
 import { t } from "../../messages/messages.js";
-import { useSignOut } from "../../parts/use-sign-out.js";
+import { useSignOut } from "../../parts/frame/use-sign-out.js";
 
 /** What a person gets who may see more than the hall. */
 export function ObserverRequired({ id }: { readonly id: string }) {

@@ -2,24 +2,24 @@ import type { HallTextQuery } from "../../api/generated/types.js";
 import { number } from "../../messages/formats.js";
 import { isRunning } from "../../parts/ballot/joint-ballots.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
-import { useStrawPollId } from "../../parts/use-straw-poll-id.js";
-import { BallotScene } from "./ballot-scene.js";
+import { useStrawPollId } from "../../parts/requests/use-straw-poll-id.js";
+import { BallotScene } from "./scenes/ballot-scene.js";
 import { Multilingual, Title } from "../../features/hall/hall-languages.js";
 import type { HallRoundTable } from "../../features/hall/types.js";
-import type { HallBallot, Scene } from "./scene.js";
-import { SpeakerScene } from "./speaker-scene.js";
-import { ResultScene } from "./result-scene.js";
-import { TextScene } from "./text-scene.js";
+import type { HallBallot, Scene } from "./scenes/scene.js";
+import { SpeakerScene } from "./scenes/speaker-scene.js";
+import { ResultScene } from "./scenes/result-scene.js";
+import { TextScene } from "./scenes/text-scene.js";
 import { StrawPollScene } from "../../features/straw-poll/scene.js";
-import { PresentationScene } from "./presentation-scene.js";
-import { BreakoutScene } from "./breakout-scene.js";
-import { CardsScene } from "./cards-scene.js";
+import { PresentationScene } from "./scenes/presentation-scene.js";
+import { BreakoutScene } from "./scenes/breakout-scene.js";
+import { CardsScene } from "./scenes/cards-scene.js";
 import { DraftingScene } from "../../features/drafting/scene.js";
-import { PauseScene, TakingPartLine } from "./taking-part.js";
-import { EndingScene } from "./ending-scene.js";
-import { ListScene } from "./list-scene.js";
-import { RegionsScene } from "./regions-scene.js";
-import { SplitScene } from "./split-scene.js";
+import { PauseScene, TakingPartLine } from "./scenes/taking-part.js";
+import { EndingScene } from "./scenes/ending-scene.js";
+import { ListScene } from "./scenes/list-scene.js";
+import { RegionsScene } from "./scenes/regions-scene.js";
+import { SplitScene } from "./scenes/split-scene.js";
 
 /** A scene with all data that it needs. */
 export interface HallContent {

@@ -1,7 +1,7 @@
 import { useId, useRef } from "react";
 import type { AskToJoinInput, OwnRequestFragment } from "../../api/generated/types.js";
 import { t, tag } from "../../messages/messages.js";
-import { LimitedInput } from "../../parts/limited-field.js";
+import { LimitedInput } from "../../parts/forms/limited-field.js";
 
 export interface Typed {
   /** The code of a country, "organisation" or "translator". */

@@ -5,8 +5,8 @@ import { list } from "../../messages/formats.js";
 import { locale, t } from "../../messages/messages.js";
 import { Icon } from "../../parts/icon.js";
 import { LinkRow } from "../../parts/link-list.js";
-import { Loading } from "../../parts/loading.js";
-import { usePolledQuery } from "../../parts/use-polled-query.js";
+import { Loading } from "../../parts/frame/loading.js";
+import { usePolledQuery } from "../../parts/requests/use-polled-query.js";
 import type { Conference } from "./types.js";
 
 interface AgreedProps {

@@ -2,12 +2,12 @@ import { useState } from "react";
 import { AdministeredConferencesDocument } from "../../api/generated/set-up.js";
 import type { AdministeredConferencesQuery } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
-import { enumLabel } from "../../parts/action.js";
-import { Loading } from "../../parts/loading.js";
-import { PlaceAndDays } from "../../parts/place-and-days.js";
+import { enumLabel } from "../../parts/forms/action.js";
+import { Loading } from "../../parts/frame/loading.js";
+import { PlaceAndDays } from "../../parts/time/place-and-days.js";
 import { Problem } from "../../parts/problem.js";
-import { useContinueAsSecretariat } from "../../parts/use-continue-as-secretariat.js";
-import { useQuery } from "../../parts/use-query.js";
+import { useContinueAsSecretariat } from "../../parts/frame/use-continue-as-secretariat.js";
+import { useQuery } from "../../parts/requests/use-query.js";
 
 type Summary = NonNullable<AdministeredConferencesQuery["conferenceSummaries"]>["nodes"][number];
 

@@ -3,8 +3,8 @@ import { Link } from "wouter";
 import { OwnTranslationDesksDocument } from "../../api/generated/translation-desk.js";
 import { locale, t } from "../../messages/messages.js";
 import { Icon } from "../../parts/icon.js";
-import { Loading } from "../../parts/loading.js";
-import { useQuery } from "../../parts/use-query.js";
+import { Loading } from "../../parts/frame/loading.js";
+import { useQuery } from "../../parts/requests/use-query.js";
 
 /** The desks of a translator. `ids`: their round tables. */
 export function Desks({ ids }: { readonly ids: readonly string[] }) {

@@ -1,9 +1,9 @@
 import { Link } from "wouter";
 import { comma, days } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
-import type { ConferencePhase } from "../../parts/conference-phase.js";
+import type { ConferencePhase } from "../../parts/round-table/conference-phase.js";
 import { nameOf } from "../../parts/names.js";
-import { PlaceAndDays } from "../../parts/place-and-days.js";
+import { PlaceAndDays } from "../../parts/time/place-and-days.js";
 import type { Participation } from "./types.js";
 
 interface HeadlineProps {

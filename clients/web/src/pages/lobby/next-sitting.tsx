@@ -2,7 +2,7 @@ import { Link } from "wouter";
 import { t } from "../../messages/messages.js";
 import { useTimes } from "../../parts/app-context.js";
 import { Icon } from "../../parts/icon.js";
-import { findNextSitting, phaseOf } from "../../parts/next-sitting.js";
+import { findNextSitting, phaseOf } from "../../parts/time/next-sitting.js";
 import { useNow } from "../../parts/use-now.js";
 import type { Conference } from "./types.js";
 

@@ -1,7 +1,7 @@
 import type { HomeTasksQuery } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
 import { useTimes } from "../../parts/app-context.js";
-import type { ConferencePhase } from "../../parts/conference-phase.js";
+import type { ConferencePhase } from "../../parts/round-table/conference-phase.js";
 import { LinkRow } from "../../parts/link-list.js";
 import type { Task } from "./find-task.js";
 import type { Conference } from "./types.js";

@@ -3,10 +3,10 @@ import { Link } from "wouter";
 import { LobbyRoundTableDocument } from "../../api/generated/lobby.js";
 import type { RoundTableState } from "../../api/generated/types.js";
 import { locale, t } from "../../messages/messages.js";
-import { isBetweenSplits, stateLabelOf } from "../../parts/round-table-state.js";
+import { isBetweenSplits, stateLabelOf } from "../../parts/round-table/round-table-state.js";
 import { Empty } from "../../parts/empty.js";
 import { Icon } from "../../parts/icon.js";
-import { useQuery } from "../../parts/use-query.js";
+import { useQuery } from "../../parts/requests/use-query.js";
 import type { RoundTable } from "./types.js";
 
 interface RoundTablesProps {

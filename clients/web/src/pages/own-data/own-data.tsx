@@ -4,7 +4,7 @@ import { t } from "../../messages/messages.js";
 import { useApp } from "../../parts/app-context.js";
 import { PageStrip } from "../../features/frame/page-strip.js";
 import { Problem } from "../../parts/problem.js";
-import { saveResponse } from "../../parts/save-response.js";
+import { saveResponse } from "../../parts/files/save-response.js";
 
 /** Everybody downloads here what is stored about them. */
 export default function OwnData() {

@@ -1,6 +1,6 @@
 import { ProgrammeDocument } from "../../api/generated/programme.js";
 import { locale } from "../../messages/messages.js";
-import { useQuery } from "../../parts/use-query.js";
+import { useQuery } from "../../parts/requests/use-query.js";
 import { PROGRAMME_KINDS, useReloadAfterChanges } from "../../features/programme/use-reload-after-changes.js";
 
 /**

@@ -3,11 +3,11 @@ import { SearchPageDocument, SearchResultsDocument } from "../../api/generated/s
 import type { SearchKind, SearchResultsQueryVariables } from "../../api/generated/types.js";
 import { locale, t } from "../../messages/messages.js";
 import { Icon } from "../../parts/icon.js";
-import { Loading } from "../../parts/loading.js";
+import { Loading } from "../../parts/frame/loading.js";
 import { MissingPage } from "../../features/frame/missing-page.js";
 import { PageStrip } from "../../features/frame/page-strip.js";
-import { useQuery } from "../../parts/use-query.js";
-import { isTooLongToSearch, SEARCH_LIMITS } from "../../parts/search-limits.js";
+import { useQuery } from "../../parts/requests/use-query.js";
+import { isTooLongToSearch, SEARCH_LIMITS } from "../../parts/forms/search-limits.js";
 import { SearchResult } from "./search-result.js";
 import "./search.css";
 

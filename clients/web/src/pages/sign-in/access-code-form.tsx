@@ -1,7 +1,7 @@
 import { type FormEvent, useEffect, useId, useRef, useState } from "react";
 import { useLocation } from "wouter";
 import type { SignInResult, Session } from "../../api/session.js";
-import { errorMessage } from "../../parts/action.js";
+import { errorMessage } from "../../parts/forms/action.js";
 import { useTimes } from "../../parts/app-context.js";
 import { t } from "../../messages/messages.js";
 

@@ -5,7 +5,7 @@ import { idempotencyKey } from "../../api/idempotency-key.js";
 import { post, send, type Session } from "../../api/session.js";
 import { type Key, t } from "../../messages/messages.js";
 import { Problem } from "../../parts/problem.js";
-import { VisitorStrip } from "../../parts/strip.js";
+import { VisitorStrip } from "../../parts/frame/strip.js";
 import { setVisit } from "../../parts/demo-visit.js";
 
 /** The same for all attempts of this page, so that the link still works after a lost response. */

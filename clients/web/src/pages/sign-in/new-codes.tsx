@@ -1,6 +1,6 @@
 import type { NewCode, Session } from "../../api/session.js";
 import { useTimes } from "../../parts/app-context.js";
-import { VisitorStrip } from "../../parts/strip.js";
+import { VisitorStrip } from "../../parts/frame/strip.js";
 import { t } from "../../messages/messages.js";
 
 /**

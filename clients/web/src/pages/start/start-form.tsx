@@ -1,11 +1,11 @@
 import { type FormEvent, type ReactNode, useEffect, useId, useRef, useState } from "react";
 import { ReadCountryListDocument } from "../../api/generated/set-up.js";
 import { LOCALES, t } from "../../messages/messages.js";
-import { enumLabel } from "../../parts/action.js";
-import { LimitedInput } from "../../parts/limited-field.js";
+import { enumLabel } from "../../parts/forms/action.js";
+import { LimitedInput } from "../../parts/forms/limited-field.js";
 import { Problem } from "../../parts/problem.js";
-import type { DraftField } from "../../parts/use-draft.js";
-import { useQuery } from "../../parts/use-query.js";
+import type { DraftField } from "../../parts/forms/use-draft.js";
+import { useQuery } from "../../parts/requests/use-query.js";
 import { itemsOf, readingOf, useStart } from "./use-start.js";
 
 export function StartForm({ lastChairName }: { readonly lastChairName: string }) {

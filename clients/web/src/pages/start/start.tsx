@@ -7,9 +7,9 @@ import { number } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { useApp } from "../../parts/app-context.js";
 import { Problem } from "../../parts/problem.js";
-import { ContinueMeeting, mayStartAnother, useStartedMeetings } from "../../parts/started-meetings.js";
-import { useContinueAsSecretariat } from "../../parts/use-continue-as-secretariat.js";
-import { useQuery } from "../../parts/use-query.js";
+import { ContinueMeeting, mayStartAnother, useStartedMeetings } from "../../parts/frame/started-meetings.js";
+import { useContinueAsSecretariat } from "../../parts/frame/use-continue-as-secretariat.js";
+import { useQuery } from "../../parts/requests/use-query.js";
 import { StartForm } from "./start-form.js";
 
 const STAGES = ["start.hall", "start.scan", "start.admit", "start.regions"] as const;

@@ -6,11 +6,11 @@ import type { DecisionMethod, Locale, ReadCountryListQuery } from "../../api/gen
 import { queryServer } from "../../live/repeated-queries.js";
 import { deviceTimeZone, list } from "../../messages/formats.js";
 import { locale, LOCALES, t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
+import { useAction } from "../../parts/forms/action.js";
 import { useApp } from "../../parts/app-context.js";
-import { detectLanguage } from "../../parts/detect-language.js";
+import { detectLanguage } from "../../parts/languages/detect-language.js";
 import { causeOf, codeOf } from "../../parts/failure.js";
-import { useDraft } from "../../parts/use-draft.js";
+import { useDraft } from "../../parts/forms/use-draft.js";
 
 interface Choices {
   readonly workingLanguages: readonly Locale[];

@@ -1,14 +1,14 @@
 import { type FormEvent, type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from "react";
 import { DeskSaveTranslationDocument } from "../../api/generated/translation-desk.js";
 import { t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
-import { sentencesAbout } from "../../parts/differing-figures.js";
+import { useAction } from "../../parts/forms/action.js";
+import { sentencesAbout } from "../../parts/languages/differing-figures.js";
 import { Problem } from "../../parts/problem.js";
 import { aroundChanges } from "../../parts/text/around-changes.js";
 import { compare } from "../../parts/text/compare.js";
 import { Pieces } from "../../parts/text/pieces.js";
-import { useDraft } from "../../parts/use-draft.js";
-import { writtenIn } from "../../parts/written-in.js";
+import { useDraft } from "../../parts/forms/use-draft.js";
+import { writtenIn } from "../../parts/languages/written-in.js";
 import { Original } from "./original.js";
 import { TakenBy } from "./queue.js";
 import { type Doubt, doubtsAbout } from "./doubts.js";

@@ -1,11 +1,11 @@
 import { DeskChangeLanguageDocument } from "../../api/generated/translation-desk.js";
 import type { Locale } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
-import { useAction } from "../../parts/action.js";
-import { LanguageSelect } from "../../parts/language-choice.js";
+import { useAction } from "../../parts/forms/action.js";
+import { LanguageSelect } from "../../parts/languages/language-choice.js";
 import { Problem } from "../../parts/problem.js";
 import { Pieces } from "../../parts/text/pieces.js";
-import { writtenIn } from "../../parts/written-in.js";
+import { writtenIn } from "../../parts/languages/written-in.js";
 import type { Task } from "./tasks.js";
 
 /** The kinds whose language a form has guessed. It often errs with one or two words. */

@@ -6,7 +6,7 @@ import { type FileParagraph, type Report, reportOf, useStoredFile } from "../../
 import { SmallButton } from "../../features/text-file/small-button.js";
 import { TextFileDrop } from "../../features/text-file/text-file-drop.js";
 import { t } from "../../messages/messages.js";
-import { writtenIn } from "../../parts/written-in.js";
+import { writtenIn } from "../../parts/languages/written-in.js";
 import type { Task } from "./tasks.js";
 
 interface ParagraphFromFileProps {

@@ -4,7 +4,7 @@ import { t } from "../../messages/messages.js";
 import { Icon } from "../../parts/icon.js";
 import { nameOf } from "../../parts/names.js";
 import { useNow } from "../../parts/use-now.js";
-import { writtenIn } from "../../parts/written-in.js";
+import { writtenIn } from "../../parts/languages/written-in.js";
 import { type Desk, keyOf, nameOfTask, type Task } from "./tasks.js";
 
 const GROUPS = ["ON_SCREEN", "ASKED_FOR", "OTHER"] as const;

@@ -1,5 +1,5 @@
 import type { DecisionFieldsFragment, MajorityFieldsFragment, MotionKind } from "../../api/generated/types.js";
-import { enumLabel } from "../action.js";
+import { enumLabel } from "../forms/action.js";
 import { t } from "../../messages/messages.js";
 import { majorityLabel } from "./majority-label.js";
 

@@ -1,6 +1,6 @@
 import type { MajorityFieldsFragment } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
-import { enumLabel } from "../action.js";
+import { enumLabel } from "../forms/action.js";
 
 const STANDARD = ["CONSENSUS", "SIMPLE", "TWO_THIRDS", "ABSOLUTE_OF_MEMBERS", "TWO_THIRDS_OF_MEMBERS", "UNANIMITY"];
 

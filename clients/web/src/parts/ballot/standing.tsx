@@ -2,9 +2,9 @@ import "./ballot.css";
 import type { BallotFieldsFragment } from "../../api/generated/types.js";
 import { list } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
-import { enumLabel } from "../action.js";
+import { enumLabel } from "../forms/action.js";
 import { Icon } from "../icon.js";
-import { type NamedSeat, useDelegationNames } from "../use-delegation-names.js";
+import { type NamedSeat, useDelegationNames } from "../round-table/use-delegation-names.js";
 import { turnoutOf, turnoutSentence } from "./turnout.js";
 
 interface StandingProps {

@@ -1,6 +1,6 @@
 import type { ParagraphKind, ParagraphLevel, VersionFieldsFragment } from "../../api/generated/types.js";
 import { language, t } from "../../messages/messages.js";
-import { enumLabel } from "../action.js";
+import { enumLabel } from "../forms/action.js";
 import { ParagraphLine } from "./paragraph-line.js";
 
 interface Wording {

@@ -1,7 +1,7 @@
 import "./text.css";
 import type { FacilitatorTextChangesQuery } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
-import { enumLabel } from "../action.js";
+import { enumLabel } from "../forms/action.js";
 import { tabStops } from "./tab-stops.js";
 
 type Change = NonNullable<FacilitatorTextChangesQuery["recommendation"]>["currentVersion"]["diff"][number];

@@ -1,7 +1,7 @@
 import { t } from "../../messages/messages.js";
 import { compare } from "./compare.js";
 import { Pieces } from "./pieces.js";
-import type { DraftField } from "../use-draft.js";
+import type { DraftField } from "../forms/use-draft.js";
 
 /**
  * Shows what others have changed in a text since the user began to write. What the user has typed stays, but

@@ -3,7 +3,7 @@ import { DelegateCallChairDocument } from "../../../api/generated/delegate.js";
 import type { CallReason } from "../../../api/generated/types.js";
 import { isLead, isOver, regionalItem, type Viewer } from "../../../features/delegation/viewer.js";
 import { t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
+import { useAction } from "../../../parts/forms/action.js";
 import { announceNow } from "../../../parts/announcer.js";
 import { Problem } from "../../../parts/problem.js";
 

@@ -7,7 +7,7 @@ import { announce } from "../../../parts/announcer.js";
 import { Icon } from "../../../parts/icon.js";
 import { Menu } from "../../../parts/menu.js";
 import { Problem } from "../../../parts/problem.js";
-import { StepButton } from "../../../parts/step-button.js";
+import { StepButton } from "../../../parts/forms/step-button.js";
 
 interface LeadStripProps {
   readonly roundTableId: string;

@@ -2,7 +2,7 @@ import { DelegateRegionDocument } from "../../../api/generated/delegate.js";
 import { ofType } from "../../../live/event-subjects.js";
 import { LONG_SPREAD } from "../../../live/round-table-feed.js";
 import { locale, t } from "../../../messages/messages.js";
-import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
+import { useRoundTableQuery } from "../../../parts/requests/use-round-table-query.js";
 
 /** Says why a delegation stays in the plenary while the regions meet. */
 export function LeftOut({ delegationId }: { readonly delegationId: string }) {

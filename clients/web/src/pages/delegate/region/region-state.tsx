@@ -1,11 +1,11 @@
 import { useEffect, useRef } from "react";
-import type { Breakout } from "../../../features/breakout/breakout-state.js";
-import { useBreakout } from "../../../features/breakout/use-breakout.js";
+import type { Breakout } from "../../../features/breakout/state/breakout-state.js";
+import { useBreakout } from "../../../features/breakout/state/use-breakout.js";
 import { type Progress, regionProgress } from "../../../features/region-step/region-progress.js";
 import { isVoting, type Item, type RoundTable, type Viewer } from "../../../features/delegation/viewer.js";
 import { changeMoves } from "../../../features/moving/moves.js";
 import { t } from "../../../messages/messages.js";
-import { useMinutesLeft } from "../../../parts/use-minutes-left.js";
+import { useMinutesLeft } from "../../../parts/time/use-minutes-left.js";
 
 /** Says where the region is in its plan, and why it waits. */
 export function RegionState({ viewer: { roundTable, delegation }, item }: { viewer: Viewer; item: Item }) {

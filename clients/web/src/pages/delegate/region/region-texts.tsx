@@ -8,9 +8,9 @@ import { UnreadCount } from "../../../features/unread/unread-mark.js";
 import { ofType } from "../../../live/event-subjects.js";
 import { LONG_SPREAD } from "../../../live/round-table-feed.js";
 import { locale, t } from "../../../messages/messages.js";
-import { enumLabel } from "../../../parts/action.js";
+import { enumLabel } from "../../../parts/forms/action.js";
 import { nameOf } from "../../../parts/names.js";
-import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
+import { useRoundTableQuery } from "../../../parts/requests/use-round-table-query.js";
 
 interface RegionTextsProps {
   readonly viewer: Viewer;

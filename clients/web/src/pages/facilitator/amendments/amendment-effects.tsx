@@ -7,12 +7,12 @@ import type { Amendment, TextDetails } from "../../../features/chair/types.js";
 import { someOf } from "../../../features/drafting/labels.js";
 import { list } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
-import { Loading } from "../../../parts/loading.js";
+import { useAction } from "../../../parts/forms/action.js";
+import { Loading } from "../../../parts/frame/loading.js";
 import { nameOf } from "../../../parts/names.js";
 import { Problem } from "../../../parts/problem.js";
 import { numberOf } from "../../../parts/text/voting-order.js";
-import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
+import { useRoundTableQuery } from "../../../parts/requests/use-round-table-query.js";
 
 type Effects = NonNullable<FacilitatorAmendmentEffectsQuery["amendment"]>;
 type Effect = Effects["ifAdopted"][number];

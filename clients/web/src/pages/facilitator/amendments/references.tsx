@@ -7,11 +7,11 @@ import {
 } from "../../../api/generated/references.js";
 import type { ReferenceCorrectionInput, ShiftedReferenceFieldsFragment } from "../../../api/generated/types.js";
 import { t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
-import { Loading } from "../../../parts/loading.js";
+import { useAction } from "../../../parts/forms/action.js";
+import { Loading } from "../../../parts/frame/loading.js";
 import { Problem } from "../../../parts/problem.js";
-import { Select } from "../../../parts/select.js";
-import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
+import { Select } from "../../../parts/forms/select.js";
+import { useRoundTableQuery } from "../../../parts/requests/use-round-table-query.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import { changesText } from "../../../features/chair/text-query.js";
 import type { TextDetails } from "../../../features/chair/types.js";

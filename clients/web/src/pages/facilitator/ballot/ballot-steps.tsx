@@ -12,7 +12,7 @@ import { useAct } from "../../../features/chair/use-act.js";
 import { useOpening } from "../../../features/chair/use-opening.js";
 import { EndChoiceStep } from "../../../features/twins/end-choice-step.js";
 import { t } from "../../../messages/messages.js";
-import { useSecondsUntil } from "../../../parts/countdown.js";
+import { useSecondsUntil } from "../../../parts/time/countdown.js";
 import { nameOf } from "../../../parts/names.js";
 import { presentWithoutVote } from "./ballot-panel.js";
 import { CloseVoteDialog } from "./close-vote-dialog.js";

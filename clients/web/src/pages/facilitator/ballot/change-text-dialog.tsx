@@ -10,10 +10,10 @@ import { AloudDialog } from "../../../features/drafting/aloud-dialog.js";
 import { DeskContext } from "../../../features/drafting/chair-context.js";
 import { useDrafting } from "../../../features/drafting/use-drafting.js";
 import { locale, t } from "../../../messages/messages.js";
-import type { Closable } from "../../../parts/form-dialog.js";
-import { Loading } from "../../../parts/loading.js";
+import type { Closable } from "../../../parts/forms/form-dialog.js";
+import { Loading } from "../../../parts/frame/loading.js";
 import { nameOf } from "../../../parts/names.js";
-import { useSend } from "../../../parts/use-send.js";
+import { useSend } from "../../../parts/forms/use-send.js";
 import { useBallot } from "./ballot-panel.js";
 
 /** After an objection: asks which paragraph is to change, puts it on the screens if nobody votes, and opens the amendment form. */

@@ -4,7 +4,7 @@ import type { TextDetails } from "../../../features/chair/types.js";
 import { ofText } from "../../../live/event-subjects.js";
 import { t } from "../../../messages/messages.js";
 import { Changes } from "../../../parts/text/pieces.js";
-import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
+import { useRoundTableQuery } from "../../../parts/requests/use-round-table-query.js";
 import { useCurrentText } from "./ballot-terms.js";
 
 /**

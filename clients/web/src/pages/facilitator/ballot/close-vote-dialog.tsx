@@ -4,8 +4,8 @@ import {
 } from "../../../api/generated/facilitator-actions.js";
 import { turnoutOf } from "../../../parts/ballot/turnout.js";
 import { useTimes } from "../../../parts/app-context.js";
-import { enumLabel, useAction } from "../../../parts/action.js";
-import { Dialog } from "../../../parts/dialog.js";
+import { enumLabel, useAction } from "../../../parts/forms/action.js";
+import { Dialog } from "../../../parts/forms/dialog.js";
 import { Problem } from "../../../parts/problem.js";
 import { list } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";

@@ -4,12 +4,12 @@ import { EntryDialog } from "../../../features/chair/entry-dialog.js";
 import type { Ballot } from "../../../features/chair/types.js";
 import { useOpening } from "../../../features/chair/use-opening.js";
 import { t } from "../../../messages/messages.js";
-import type { Outcome } from "../../../parts/action.js";
+import type { Outcome } from "../../../parts/forms/action.js";
 import { takesReservations } from "../../../parts/ballot/reservations.js";
-import type { Closable } from "../../../parts/form-dialog.js";
-import { LimitedTextarea } from "../../../parts/limited-field.js";
-import { useDraft } from "../../../parts/use-draft.js";
-import { useSend } from "../../../parts/use-send.js";
+import type { Closable } from "../../../parts/forms/form-dialog.js";
+import { LimitedTextarea } from "../../../parts/forms/limited-field.js";
+import { useDraft } from "../../../parts/forms/use-draft.js";
+import { useSend } from "../../../parts/forms/use-send.js";
 
 export function useObjectionAloud(ballot: Ballot | null): ChairAction {
   const opening = useOpening();

@@ -10,14 +10,14 @@ import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import { changesText } from "../../../features/chair/text-query.js";
 import type { TextDetails } from "../../../features/chair/types.js";
 import { locale, t } from "../../../messages/messages.js";
-import { idempotencyKey, useAction } from "../../../parts/action.js";
-import { Dialog } from "../../../parts/dialog.js";
-import type { Closable } from "../../../parts/form-dialog.js";
-import { Loading } from "../../../parts/loading.js";
+import { idempotencyKey, useAction } from "../../../parts/forms/action.js";
+import { Dialog } from "../../../parts/forms/dialog.js";
+import type { Closable } from "../../../parts/forms/form-dialog.js";
+import { Loading } from "../../../parts/frame/loading.js";
 import { nameOf } from "../../../parts/names.js";
 import { Problem } from "../../../parts/problem.js";
-import { useQuery } from "../../../parts/use-query.js";
-import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
+import { useQuery } from "../../../parts/requests/use-query.js";
+import { useRoundTableQuery } from "../../../parts/requests/use-round-table-query.js";
 import { Shifts } from "../amendments/references.js";
 import {
   ApplicableRules,

@@ -1,7 +1,7 @@
 import { Link } from "wouter";
 import { list } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
-import { Dialog } from "../../../parts/dialog.js";
+import { Dialog } from "../../../parts/forms/dialog.js";
 import { nameOf } from "../../../parts/names.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
 

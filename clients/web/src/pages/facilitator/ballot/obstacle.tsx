@@ -13,9 +13,9 @@ import { useOpening } from "../../../features/chair/use-opening.js";
 import { QUOTAS } from "../../../features/limits/limits.js";
 import { list } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
-import { enumLabel } from "../../../parts/action.js";
+import { enumLabel } from "../../../parts/forms/action.js";
 import { Icon } from "../../../parts/icon.js";
-import { usePolledQuery } from "../../../parts/use-polled-query.js";
+import { usePolledQuery } from "../../../parts/requests/use-polled-query.js";
 import { NobodyMayVoteDialog } from "./nobody-may-vote-dialog.js";
 
 /** Takes the place of a step that the server would refuse: it says what must happen first, and leads there if it can. */

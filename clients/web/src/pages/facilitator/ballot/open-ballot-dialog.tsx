@@ -9,7 +9,7 @@ import { AmendmentWords } from "../../../features/translation/amendment-words.js
 import { Unreadable } from "../../../features/translation/unreadable.js";
 import { TwinNote } from "../../../features/twins/twin-note.js";
 import { t } from "../../../messages/messages.js";
-import { Dialog } from "../../../parts/dialog.js";
+import { Dialog } from "../../../parts/forms/dialog.js";
 import { Problem } from "../../../parts/problem.js";
 import { References } from "../amendments/references.js";
 import { BallotRules, BallotSettings } from "./ballot-settings.js";

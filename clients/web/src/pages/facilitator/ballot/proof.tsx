@@ -1,5 +1,5 @@
 import type { FacilitatorBallotQuery } from "../../../api/generated/types.js";
-import { CopyButton } from "../../../parts/copy-button.js";
+import { CopyButton } from "../../../parts/forms/copy-button.js";
 import { Qr } from "../../../parts/qr-code.js";
 import { t } from "../../../messages/messages.js";
 import { Recount } from "./recount.js";

@@ -7,15 +7,15 @@ import {
 } from "../../../api/generated/facilitator-actions.js";
 import type { VoteChoice } from "../../../api/generated/types.js";
 import { CHOICES } from "../../../parts/ballot/tally-bars.js";
-import { enumLabel, idempotencyKey, useAction } from "../../../parts/action.js";
-import { Dialog } from "../../../parts/dialog.js";
-import { Select } from "../../../parts/select.js";
+import { enumLabel, idempotencyKey, useAction } from "../../../parts/forms/action.js";
+import { Dialog } from "../../../parts/forms/dialog.js";
+import { Select } from "../../../parts/forms/select.js";
 import { nameOf } from "../../../parts/names.js";
 import { t } from "../../../messages/messages.js";
 import type { Ballot } from "../../../features/chair/types.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import { Problem } from "../../../parts/problem.js";
-import { useQuery } from "../../../parts/use-query.js";
+import { useQuery } from "../../../parts/requests/use-query.js";
 import { AddSecondPerson } from "./second-person.js";
 
 /**

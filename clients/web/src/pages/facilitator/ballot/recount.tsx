@@ -1,7 +1,7 @@
 import { useState } from "react";
 import { FacilitatorRecountDocument } from "../../../api/generated/facilitator.js";
 import { t } from "../../../messages/messages.js";
-import { useQuery } from "../../../parts/use-query.js";
+import { useQuery } from "../../../parts/requests/use-query.js";
 
 /** Counts the votes again on request, with an independent implementation. */
 export function Recount({ ballotId }: { readonly ballotId: string }) {

@@ -1,6 +1,6 @@
 import { FacilitatorCallNextDelegationDocument } from "../../../api/generated/facilitator-actions.js";
-import { Absent } from "../../../parts/absent.js";
-import { useAction } from "../../../parts/action.js";
+import { Absent } from "../../../parts/round-table/absent.js";
+import { useAction } from "../../../parts/forms/action.js";
 import { nameOf } from "../../../parts/names.js";
 import { t } from "../../../messages/messages.js";
 import type { Ballot } from "../../../features/chair/types.js";

@@ -5,10 +5,10 @@ import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import { useOpening } from "../../../features/chair/use-opening.js";
 import { usePublicOrigin } from "../../../features/joining/use-public-origin.js";
 import { t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
-import { CopyButton } from "../../../parts/copy-button.js";
-import { type Closable, FormDialog } from "../../../parts/form-dialog.js";
-import { LimitedInput } from "../../../parts/limited-field.js";
+import { useAction } from "../../../parts/forms/action.js";
+import { CopyButton } from "../../../parts/forms/copy-button.js";
+import { type Closable, FormDialog } from "../../../parts/forms/form-dialog.js";
+import { LimitedInput } from "../../../parts/forms/limited-field.js";
 import { Qr } from "../../../parts/qr-code.js";
 import { signInLink } from "../../../parts/routes.js";
 

@@ -1,4 +1,4 @@
-import type { Outcome } from "../../../parts/action.js";
+import type { Outcome } from "../../../parts/forms/action.js";
 
 /**
  * Returns a function that tells from the outcome of a request whether its ballot is open. A retry has a new closing time, so

@@ -8,10 +8,10 @@ import { ballotToRepeat, majorityFor } from "../../../features/chair/questions.j
 import type { TextDetails } from "../../../features/chair/types.js";
 import { useAct } from "../../../features/chair/use-act.js";
 import { t } from "../../../messages/messages.js";
-import { enumLabel, useAction } from "../../../parts/action.js";
+import { enumLabel, useAction } from "../../../parts/forms/action.js";
 import { useApp } from "../../../parts/app-context.js";
 import { majorityLabel } from "../../../parts/ballot/majority-label.js";
-import { useDraft } from "../../../parts/use-draft.js";
+import { useDraft } from "../../../parts/forms/use-draft.js";
 import { hasDeadline, termsOf, useRules } from "./ballot-terms.js";
 import { trackOpenings } from "./track-openings.js";
 import { usualTerms } from "../../../features/chair/usual-terms.js";

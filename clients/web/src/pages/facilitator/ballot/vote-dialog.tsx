@@ -1,6 +1,6 @@
 import type { BallotMode } from "../../../api/generated/types.js";
 import { isOpen } from "../../../features/chair/text-query.js";
-import type { Closable } from "../../../parts/form-dialog.js";
+import type { Closable } from "../../../parts/forms/form-dialog.js";
 import { DecideDialog } from "./decide-dialog.js";
 import { OpenBallotDialog } from "./open-ballot-dialog.js";
 import type { BallotSubject } from "./use-new-ballot.js";

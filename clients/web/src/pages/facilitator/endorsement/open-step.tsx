@@ -13,11 +13,11 @@ import { useUndo } from "../../../features/chair/undo.js";
 import { useTwins } from "../../../features/twins/use-twins.js";
 import { list as listOf } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
-import { enumLabel } from "../../../parts/action.js";
+import { enumLabel } from "../../../parts/forms/action.js";
 import { isListMode } from "../../../parts/ballot/joint-ballots.js";
 import { majorityLabel } from "../../../parts/ballot/majority-label.js";
-import { useDraft } from "../../../parts/use-draft.js";
-import { useSend } from "../../../parts/use-send.js";
+import { useDraft } from "../../../parts/forms/use-draft.js";
+import { useSend } from "../../../parts/forms/use-send.js";
 import { Choice, termsOf, useRules } from "../ballot/ballot-terms.js";
 
 /** Opens a ballot on each of these texts, with Undo. Roll-call and secret ballots go one at a time. */

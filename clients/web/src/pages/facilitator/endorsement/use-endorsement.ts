@@ -7,9 +7,9 @@ import { isUndecided } from "../../../features/chair/questions.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import { ofType } from "../../../live/event-subjects.js";
 import { isRunning } from "../../../parts/ballot/joint-ballots.js";
-import { useDraft } from "../../../parts/use-draft.js";
+import { useDraft } from "../../../parts/forms/use-draft.js";
 import { useHeld } from "../../../parts/use-held.js";
-import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
+import { useRoundTableQuery } from "../../../parts/requests/use-round-table-query.js";
 
 const changedBy = ofType(
   /^(Amendment|Corrigendum|Translation(Filed|Switched)|Sponsorship|Recommendation|DraftingGroup|Proposal|DecisionDeclared|Ballot(Opened|Closed|Cancelled|Annulled))/,

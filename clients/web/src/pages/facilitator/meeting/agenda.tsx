@@ -3,7 +3,7 @@ import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import type { Item } from "../../../features/chair/types.js";
 import { UnreadCount } from "../../../features/unread/unread-mark.js";
 import { t } from "../../../messages/messages.js";
-import { enumLabel } from "../../../parts/action.js";
+import { enumLabel } from "../../../parts/forms/action.js";
 
 /** The items. Choosing one changes only what this page shows; the filled button then takes the room there. */
 export function Agenda() {

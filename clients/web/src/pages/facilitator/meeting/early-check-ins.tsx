@@ -12,7 +12,7 @@ import { locale, t } from "../../../messages/messages.js";
 import { useTimes } from "../../../parts/app-context.js";
 import { nameOf } from "../../../parts/names.js";
 import { useNow } from "../../../parts/use-now.js";
-import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
+import { useRoundTableQuery } from "../../../parts/requests/use-round-table-query.js";
 
 const changedBy = ofType(/^(AttendanceCalled|SeatsChanged)Event/);
 

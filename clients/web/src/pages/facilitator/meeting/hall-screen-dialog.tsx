@@ -1,9 +1,9 @@
 import { useState } from "react";
 import { FacilitatorOpenHallScreenDocument } from "../../../api/generated/facilitator.js";
 import { usePublicOrigin } from "../../../features/joining/use-public-origin.js";
-import { useAction } from "../../../parts/action.js";
-import { CopyButton } from "../../../parts/copy-button.js";
-import { Dialog } from "../../../parts/dialog.js";
+import { useAction } from "../../../parts/forms/action.js";
+import { CopyButton } from "../../../parts/forms/copy-button.js";
+import { Dialog } from "../../../parts/forms/dialog.js";
 import { Problem } from "../../../parts/problem.js";
 import { language, t } from "../../../messages/messages.js";
 import { signInLink } from "../../../parts/routes.js";

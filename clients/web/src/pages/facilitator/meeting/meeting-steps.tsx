@@ -15,7 +15,7 @@ import { useReportDownload } from "../../../features/ending/use-report-download.
 import { ClosePollDialog } from "../../../features/presentation/close-poll-dialog.js";
 import { ReopenButton } from "../../../features/structure/reopen-button.js";
 import { t, type Values } from "../../../messages/messages.js";
-import { interruptedBy } from "../../../parts/interrupted.js";
+import { interruptedBy } from "../../../parts/round-table/interrupted.js";
 import { nameOf } from "../../../parts/names.js";
 import { Problem } from "../../../parts/problem.js";
 import { CloseSittingDialog } from "./sitting-dialogs.js";

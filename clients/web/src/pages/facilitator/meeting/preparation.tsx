@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { Link } from "wouter";
 import { useTimes } from "../../../parts/app-context.js";
-import { useDialogs } from "../../../parts/dialog.js";
+import { useDialogs } from "../../../parts/forms/dialog.js";
 import { Icon } from "../../../parts/icon.js";
 import { t } from "../../../messages/messages.js";
 import type { RoundTable } from "../../../features/chair/round-table-context.js";

@@ -6,11 +6,11 @@ import {
 } from "../../../api/generated/people.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import { t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
-import { type Closable, FormDialog } from "../../../parts/form-dialog.js";
-import { LimitedInput } from "../../../parts/limited-field.js";
-import { Loading } from "../../../parts/loading.js";
-import { useQuery } from "../../../parts/use-query.js";
+import { useAction } from "../../../parts/forms/action.js";
+import { type Closable, FormDialog } from "../../../parts/forms/form-dialog.js";
+import { LimitedInput } from "../../../parts/forms/limited-field.js";
+import { Loading } from "../../../parts/frame/loading.js";
+import { useQuery } from "../../../parts/requests/use-query.js";
 
 /** A quick meeting has one title for its conference and its round table, and one correction for both. */
 export function RenameDialog({ onClose }: Closable) {

@@ -10,11 +10,11 @@ import { currentItem } from "../../../features/chair/shown.js";
 import { useReportChange } from "../../../features/chair/undo.js";
 import { TooFewAnswers } from "../../../features/presentation/too-few-answers.js";
 import { t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
+import { useAction } from "../../../parts/forms/action.js";
 import { useApp, useTimes } from "../../../parts/app-context.js";
 import { withOffset } from "../../../parts/dates.js";
-import { Dialog } from "../../../parts/dialog.js";
-import type { Closable } from "../../../parts/form-dialog.js";
+import { Dialog } from "../../../parts/forms/dialog.js";
+import type { Closable } from "../../../parts/forms/form-dialog.js";
 import { Problem } from "../../../parts/problem.js";
 import { useBreak } from "./use-break.js";
 

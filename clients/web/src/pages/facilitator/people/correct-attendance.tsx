@@ -5,10 +5,10 @@ import type { Seat } from "../../../features/chair/types.js";
 import { useReportChange } from "../../../features/chair/undo.js";
 import { useOpening } from "../../../features/chair/use-opening.js";
 import { t } from "../../../messages/messages.js";
-import { type Outcome, useAction } from "../../../parts/action.js";
-import { type Closable, FormDialog } from "../../../parts/form-dialog.js";
+import { type Outcome, useAction } from "../../../parts/forms/action.js";
+import { type Closable, FormDialog } from "../../../parts/forms/form-dialog.js";
 import { nameOf } from "../../../parts/names.js";
-import { useSend } from "../../../parts/use-send.js";
+import { useSend } from "../../../parts/forms/use-send.js";
 
 type Delegation = Seat["delegation"];
 

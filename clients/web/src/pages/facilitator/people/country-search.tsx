@@ -2,9 +2,9 @@ import { useState } from "react";
 import { PeopleCountriesDocument } from "../../../api/generated/people.js";
 import type { PeopleCountriesQuery } from "../../../api/generated/types.js";
 import { locale, t } from "../../../messages/messages.js";
-import { Loading } from "../../../parts/loading.js";
+import { Loading } from "../../../parts/frame/loading.js";
 import { searchable } from "../../../parts/names.js";
-import { useQuery } from "../../../parts/use-query.js";
+import { useQuery } from "../../../parts/requests/use-query.js";
 
 export type Country = PeopleCountriesQuery["countries"][number];
 

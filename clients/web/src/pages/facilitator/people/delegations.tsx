@@ -4,10 +4,10 @@ import { type RoundTable, type Seat, useRoundTable } from "../../../features/cha
 import type { Ballot } from "../../../features/chair/types.js";
 import { comma } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
-import { enumLabel, useAction } from "../../../parts/action.js";
+import { enumLabel, useAction } from "../../../parts/forms/action.js";
 import { Mark, type MarkKind } from "../../../parts/ballot/mark.js";
 import { turnoutOf, turnoutSentence } from "../../../parts/ballot/turnout.js";
-import { useDialogs } from "../../../parts/dialog.js";
+import { useDialogs } from "../../../parts/forms/dialog.js";
 import { nameOf } from "../../../parts/names.js";
 import { Problem } from "../../../parts/problem.js";
 import { useBallot } from "../ballot/ballot-panel.js";

@@ -14,9 +14,9 @@ import { currentItem } from "../../../features/chair/shown.js";
 import type { Item } from "../../../features/chair/types.js";
 import { useOpening } from "../../../features/chair/use-opening.js";
 import { t } from "../../../messages/messages.js";
-import { enumLabel, type Outcome } from "../../../parts/action.js";
-import type { Closable } from "../../../parts/form-dialog.js";
-import { useSend } from "../../../parts/use-send.js";
+import { enumLabel, type Outcome } from "../../../parts/forms/action.js";
+import type { Closable } from "../../../parts/forms/form-dialog.js";
+import { useSend } from "../../../parts/forms/use-send.js";
 import { useTakeBackPresence } from "./correct-attendance.js";
 import { USUAL_SPEAKING_SECONDS } from "./list-controls.js";
 

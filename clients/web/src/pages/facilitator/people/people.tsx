@@ -7,7 +7,7 @@ import { useJoining } from "../../../features/joining/use-joining.js";
 import { AdmitButton, Waiting } from "../../../features/joining/waiting.js";
 import { CredentialsWarning } from "../../../features/limits/warnings.js";
 import { t } from "../../../messages/messages.js";
-import type { Closable } from "../../../parts/form-dialog.js";
+import type { Closable } from "../../../parts/forms/form-dialog.js";
 import { Attendance } from "./attendance.js";
 import { Delegations } from "./delegations.js";
 import { HallButton, useIsGathering } from "./joining.js";

@@ -7,10 +7,10 @@ import {
 import type { DelegateFunction } from "../../../api/generated/types.js";
 import { useAct } from "../../../features/chair/use-act.js";
 import { t } from "../../../messages/messages.js";
-import { enumLabel, type Outcome } from "../../../parts/action.js";
+import { enumLabel, type Outcome } from "../../../parts/forms/action.js";
 import { FUNCTIONS } from "../../../parts/delegate-functions.js";
-import { type Closable, FormDialog } from "../../../parts/form-dialog.js";
-import { LimitedInput } from "../../../parts/limited-field.js";
+import { type Closable, FormDialog } from "../../../parts/forms/form-dialog.js";
+import { LimitedInput } from "../../../parts/forms/limited-field.js";
 import { PersonChoice, type SeatProps } from "./seat-dialogs.js";
 
 type Person = SeatProps["people"][number];

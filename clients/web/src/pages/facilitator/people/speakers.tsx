@@ -9,10 +9,10 @@ import {
   FacilitatorStartSpeakingDocument,
 } from "../../../api/generated/facilitator-actions.js";
 import { InlineAction } from "../../../features/chair/inline-action.js";
-import { Absent } from "../../../parts/absent.js";
-import { useDialogs } from "../../../parts/dialog.js";
-import { Countdown } from "../../../parts/countdown.js";
-import { enumLabel, useAction } from "../../../parts/action.js";
+import { Absent } from "../../../parts/round-table/absent.js";
+import { useDialogs } from "../../../parts/forms/dialog.js";
+import { Countdown } from "../../../parts/time/countdown.js";
+import { enumLabel, useAction } from "../../../parts/forms/action.js";
 import { nameOf } from "../../../parts/names.js";
 import { minutes } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
@@ -20,10 +20,10 @@ import { type Item, type RoundTable, useRoundTable } from "../../../features/cha
 import { RulingDialog } from "../../../features/chair/ruling-dialog.js";
 import { currentItem } from "../../../features/chair/shown.js";
 import { useReportChange } from "../../../features/chair/undo.js";
-import { interruptedBy } from "../../../parts/interrupted.js";
+import { interruptedBy } from "../../../parts/round-table/interrupted.js";
 import { Problem } from "../../../parts/problem.js";
-import { RulingNotice } from "../../../parts/ruling.js";
-import { useSettled } from "../../../parts/step-button.js";
+import { RulingNotice } from "../../../parts/round-table/ruling.js";
+import { useSettled } from "../../../parts/forms/step-button.js";
 import { useFloorAloud } from "./floor-aloud.js";
 import { ListControls } from "./list-controls.js";
 

@@ -3,11 +3,11 @@ import { ChangeRunningSplitDocument } from "../../../api/generated/regions.js";
 import type { SplitRegionsQuery } from "../../../api/generated/types.js";
 import { list } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
+import { useAction } from "../../../parts/forms/action.js";
 import { Icon } from "../../../parts/icon.js";
 import { nameOf, sortNames } from "../../../parts/names.js";
 import { Problem } from "../../../parts/problem.js";
-import { StepButton } from "../../../parts/step-button.js";
+import { StepButton } from "../../../parts/forms/step-button.js";
 
 export type Split = Extract<SplitRegionsQuery["node"], { __typename: "AgendaItem" }>;
 

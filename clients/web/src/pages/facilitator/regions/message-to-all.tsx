@@ -8,12 +8,12 @@ import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import { useAct } from "../../../features/chair/use-act.js";
 import { writingLanguage } from "../../../features/chair/writing-language.js";
 import { locale, t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
-import { LimitedInput } from "../../../parts/limited-field.js";
+import { useAction } from "../../../parts/forms/action.js";
+import { LimitedInput } from "../../../parts/forms/limited-field.js";
 import { Menu } from "../../../parts/menu.js";
 import { Problem } from "../../../parts/problem.js";
-import { useDraft } from "../../../parts/use-draft.js";
-import { usePolledQuery } from "../../../parts/use-polled-query.js";
+import { useDraft } from "../../../parts/forms/use-draft.js";
+import { usePolledQuery } from "../../../parts/requests/use-polled-query.js";
 
 /** Announcements have no events, and another laptop can send or withdraw one. */
 const POLL_SECONDS = 5;

@@ -3,10 +3,10 @@ import { comma, list, number } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
 import { announceNow } from "../../../parts/announcer.js";
 import { Icon } from "../../../parts/icon.js";
-import { LimitedInput } from "../../../parts/limited-field.js";
+import { LimitedInput } from "../../../parts/forms/limited-field.js";
 import { Menu } from "../../../parts/menu.js";
 import { nameOf, searchable } from "../../../parts/names.js";
-import { Select } from "../../../parts/select.js";
+import { Select } from "../../../parts/forms/select.js";
 import { type Choices, type Delegation, labelOf, mayStay, type Plan, type PlannedRegion } from "./plan.js";
 
 interface RegionRowsProps {

@@ -1,7 +1,7 @@
 import { useRef } from "react";
 import { ItemPrioritiesDocument } from "../../../api/generated/priority-table.js";
-import { usePriorityActions } from "../../../features/breakout/board-actions.js";
-import { useShowsRanking } from "../../../features/breakout/board-ranking.js";
+import { usePriorityActions } from "../../../features/breakout/board/board-actions.js";
+import { useShowsRanking } from "../../../features/breakout/board/board-ranking.js";
 import { ActionMenu } from "../../../features/chair/action-menu.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import type { Item } from "../../../features/chair/types.js";
@@ -11,7 +11,7 @@ import type { ChairCardsProps } from "../../../features/report-back/chair-cards.
 import { ChairCards } from "../../../features/report-back/lazy-cards.js";
 import { ofType } from "../../../live/event-subjects.js";
 import { locale, t } from "../../../messages/messages.js";
-import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
+import { useRoundTableQuery } from "../../../parts/requests/use-round-table-query.js";
 
 interface RegionsResultsProps extends Pick<ChairCardsProps, "noteOnText"> {
   readonly item: Item;

@@ -2,7 +2,7 @@ import { FacilitatorCancelBallotDocument } from "../../../api/generated/facilita
 import { sendStep } from "../../../features/region-step/send-step.js";
 import { progressOf, subjectOf } from "../../../features/region-step/step-words.js";
 import { t } from "../../../messages/messages.js";
-import type { Send } from "../../../parts/use-send.js";
+import type { Send } from "../../../parts/forms/use-send.js";
 import type { Fate, OpenBallot } from "./ballot-fates.js";
 
 /** Ends the ballots before the return. Returns the message of the first failure; null if there is none. */

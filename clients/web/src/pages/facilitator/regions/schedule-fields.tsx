@@ -1,7 +1,7 @@
 import { useId } from "react";
 import { t } from "../../../messages/messages.js";
 import { Icon } from "../../../parts/icon.js";
-import { type DraftField, useDraft } from "../../../parts/use-draft.js";
+import { type DraftField, useDraft } from "../../../parts/forms/use-draft.js";
 import { MAX_MINUTES, MAX_STEP_MINUTES, type PlannedStep, type Schedule, scheduleOf } from "./schedule.js";
 
 export interface TypedSchedule {

@@ -1,7 +1,7 @@
 import { use, useState } from "react";
 import { Link } from "wouter";
 import { FacilitatorOwnVoteDocument } from "../../../api/generated/facilitator.js";
-import { BoardContext } from "../../../features/breakout/board-context.js";
+import { BoardContext } from "../../../features/breakout/board/board-context.js";
 import { usePanel } from "../../../features/chair/panel-context.js";
 import { useProgress } from "../../../features/chair/progress.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
@@ -13,7 +13,7 @@ import { useTimeLeft } from "../../../features/moving/use-time-left.js";
 import { ofBallot } from "../../../live/event-subjects.js";
 import { t } from "../../../messages/messages.js";
 import { Icon } from "../../../parts/icon.js";
-import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
+import { useRoundTableQuery } from "../../../parts/requests/use-round-table-query.js";
 
 /** Stands above the steps: the way to the wall with the time left, and for staff with a seat the way to their delegation. */
 export function SplitBar({ showsWall }: { readonly showsWall: boolean }) {

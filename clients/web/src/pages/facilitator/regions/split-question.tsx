@@ -2,11 +2,11 @@ import { type FormEvent, useEffect, useRef, useState } from "react";
 import { ChangeRunningSplitDocument } from "../../../api/generated/regions.js";
 import type { Locale } from "../../../api/generated/types.js";
 import { t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
-import type { Closable } from "../../../parts/form-dialog.js";
+import { useAction } from "../../../parts/forms/action.js";
+import type { Closable } from "../../../parts/forms/form-dialog.js";
 import { Icon } from "../../../parts/icon.js";
-import { LanguageSelect, useWrittenLanguage } from "../../../parts/language-choice.js";
-import { LimitedInput } from "../../../parts/limited-field.js";
+import { LanguageSelect, useWrittenLanguage } from "../../../parts/languages/language-choice.js";
+import { LimitedInput } from "../../../parts/forms/limited-field.js";
 import { Problem } from "../../../parts/problem.js";
 
 interface QuestionProps {

@@ -9,7 +9,7 @@ import { rangeOf } from "../../../features/wall/wall.js";
 import { number } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
 import { Menu } from "../../../parts/menu.js";
-import { useMinutesLeft } from "../../../parts/use-minutes-left.js";
+import { useMinutesLeft } from "../../../parts/time/use-minutes-left.js";
 import { MAX_MINUTES } from "./schedule.js";
 
 interface SplitTimeProps {

@@ -2,10 +2,10 @@ import { useState } from "react";
 import { SecretariatAppointDocument } from "../../../api/generated/secretariat.js";
 import { MoveToRegionDocument, SplitIntoRegionsDocument } from "../../../api/generated/split-dialog.js";
 import type { SplitByRegionInput } from "../../../api/generated/types.js";
-import { useNewQuestion } from "../../../features/breakout/board-question.js";
+import { useNewQuestion } from "../../../features/breakout/board/board-question.js";
 import { t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
-import { useSend } from "../../../parts/use-send.js";
+import { useAction } from "../../../parts/forms/action.js";
+import { useSend } from "../../../parts/forms/use-send.js";
 import { type Person, type Plan, regionsInput } from "./plan.js";
 
 /** What the regions keep from an earlier split of the item. The first idea fixes the question, and whether names are hidden. */

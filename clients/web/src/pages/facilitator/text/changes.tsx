@@ -2,7 +2,7 @@ import { useState } from "react";
 import { ActionMenu } from "../../../features/chair/action-menu.js";
 import { numberOf } from "../../../features/chair/text-query.js";
 import type { Amendment, TextDetails } from "../../../features/chair/types.js";
-import { enumLabel } from "../../../parts/action.js";
+import { enumLabel } from "../../../parts/forms/action.js";
 import { ChangeTitle } from "../amendments/change-title.js";
 import { useChangeActions } from "./change-actions.js";
 import { ChangeDetails, nameOfAmendment } from "./change-details.js";

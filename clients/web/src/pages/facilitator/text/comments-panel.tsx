@@ -10,7 +10,7 @@ import { Threads } from "../../../features/comments/thread.js";
 import { DeskContext } from "../../../features/drafting/chair-context.js";
 import { t } from "../../../messages/messages.js";
 import { withErrorBoundary } from "../../../parts/error-boundary.js";
-import { useIsWriting } from "../../../parts/use-draft.js";
+import { useIsWriting } from "../../../parts/forms/use-draft.js";
 
 /** Puts the comments on the shown text into the side panel. A link to a comment opens that. */
 export const CommentsInPanel = withErrorBoundary(function CommentsInPanel() {

@@ -3,7 +3,7 @@ import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import { DeskContext } from "../../../features/drafting/chair-context.js";
 import { useDrafting } from "../../../features/drafting/use-drafting.js";
 import { locale } from "../../../messages/messages.js";
-import type { Loading } from "../../../parts/loading.js";
+import type { Loading } from "../../../parts/frame/loading.js";
 
 /** Why the brackets are missing or not current, and how to load them again. */
 export const DeskFailureContext = createContext<ComponentProps<typeof Loading>>({

@@ -2,9 +2,9 @@ import { FacilitatorMoveTextDocument } from "../../../api/generated/move-text.js
 import { type Item, useRoundTable } from "../../../features/chair/round-table-context.js";
 import { useReportChange } from "../../../features/chair/undo.js";
 import { t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
-import { Dialog } from "../../../parts/dialog.js";
-import type { Closable } from "../../../parts/form-dialog.js";
+import { useAction } from "../../../parts/forms/action.js";
+import { Dialog } from "../../../parts/forms/dialog.js";
+import type { Closable } from "../../../parts/forms/form-dialog.js";
 import { Problem } from "../../../parts/problem.js";
 
 const isOpen = ({ state }: Item): boolean => state === "PENDING" || state === "UNDER_DISCUSSION";

@@ -3,8 +3,8 @@ import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import type { Item } from "../../../features/chair/types.js";
 import { useReportChange } from "../../../features/chair/undo.js";
 import { t } from "../../../messages/messages.js";
-import { type Outcome, useAction } from "../../../parts/action.js";
-import { type Closable, FormDialog } from "../../../parts/form-dialog.js";
+import { type Outcome, useAction } from "../../../parts/forms/action.js";
+import { type Closable, FormDialog } from "../../../parts/forms/form-dialog.js";
 
 /** Removes a text on which no ballot was opened. It works also if the text itself has not loaded. */
 export function RemoveTextDialog({ id, item, onClose }: Closable & { readonly id: string; readonly item: Item }) {

@@ -9,7 +9,7 @@ import { DeskContext } from "../../../features/drafting/chair-context.js";
 import { commentedVersion } from "../../../features/drafting/commented-text.js";
 import { wordingOf } from "../../../features/drafting/outline.js";
 import { t } from "../../../messages/messages.js";
-import { Loading } from "../../../parts/loading.js";
+import { Loading } from "../../../parts/frame/loading.js";
 import { mergedFrom } from "../../../parts/text/merge-difference.js";
 import { useHeld } from "../../../parts/use-held.js";
 import { BallotPanel } from "../ballot/ballot-panel.js";

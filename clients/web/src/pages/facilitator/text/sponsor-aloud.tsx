@@ -8,9 +8,9 @@ import type { TextDetails } from "../../../features/chair/types.js";
 import { useOpening } from "../../../features/chair/use-opening.js";
 import { list } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
-import type { Closable } from "../../../parts/form-dialog.js";
+import type { Closable } from "../../../parts/forms/form-dialog.js";
 import { nameOf } from "../../../parts/names.js";
-import { useSend } from "../../../parts/use-send.js";
+import { useSend } from "../../../parts/forms/use-send.js";
 
 export function useSponsorAloud(): ChairAction {
   const text = useProgress().shownText;

@@ -21,11 +21,11 @@ import { useChairActions } from "../../../features/drafting/use-chair-actions.js
 import { Downloads } from "../../../features/files/downloads.js";
 import { useCompareAction } from "../../../features/twins/compare-step.js";
 import { locale, t } from "../../../messages/messages.js";
-import { CopyButton } from "../../../parts/copy-button.js";
-import type { Closable } from "../../../parts/form-dialog.js";
-import { Loading } from "../../../parts/loading.js";
+import { CopyButton } from "../../../parts/forms/copy-button.js";
+import type { Closable } from "../../../parts/forms/form-dialog.js";
+import { Loading } from "../../../parts/frame/loading.js";
 import { linkToText } from "../../../parts/routes.js";
-import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
+import { useRoundTableQuery } from "../../../parts/requests/use-round-table-query.js";
 import { ChairsTextDialog, ReviseDialog, SaidAloudDialog, WithdrawDialog } from "./lazy-dialogs.js";
 import { MoveTextDialog } from "./move-text-dialog.js";
 import { RemoveTextDialog } from "./remove-text-dialog.js";

@@ -5,7 +5,7 @@ import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import type { Item } from "../../../features/chair/types.js";
 import { UnreadCount } from "../../../features/unread/unread-mark.js";
 import { t } from "../../../messages/messages.js";
-import { enumLabel } from "../../../parts/action.js";
+import { enumLabel } from "../../../parts/forms/action.js";
 import { Menu } from "../../../parts/menu.js";
 import { useTextListActions } from "./text-actions.js";
 

@@ -1,7 +1,7 @@
 import { Fragment, useState } from "react";
 import type { TextDetails } from "../../../features/chair/types.js";
 import { t } from "../../../messages/messages.js";
-import { enumLabel } from "../../../parts/action.js";
+import { enumLabel } from "../../../parts/forms/action.js";
 import { isOpen, numberOf } from "../../../parts/text/voting-order.js";
 import { BallotPanel } from "../ballot/ballot-panel.js";
 import { Change } from "./changes.js";

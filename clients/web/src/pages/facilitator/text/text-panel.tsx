@@ -9,7 +9,7 @@ import { DraftingGroups } from "../../../features/drafting-group/groups.js";
 import { OutdatedTitleOf } from "../../../features/translation/outdated.js";
 import { list } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
-import { enumLabel } from "../../../parts/action.js";
+import { enumLabel } from "../../../parts/forms/action.js";
 import { nameOf } from "../../../parts/names.js";
 import { Corrected } from "../../../parts/text/corrected.js";
 import { References } from "../amendments/references.js";

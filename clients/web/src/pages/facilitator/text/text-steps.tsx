@@ -14,10 +14,10 @@ import { draftingStep, type DraftingStep, obstacleToDrafting } from "../../../fe
 import { nameOfChange, numberIn } from "../../../features/drafting/labels.js";
 import { useChairActions } from "../../../features/drafting/use-chair-actions.js";
 import { t } from "../../../messages/messages.js";
-import { ForwardDialog } from "../../../parts/forward-dialog.js";
+import { ForwardDialog } from "../../../parts/round-table/forward-dialog.js";
 import { nameOf } from "../../../parts/names.js";
-import { useDraft } from "../../../parts/use-draft.js";
-import { useQuery } from "../../../parts/use-query.js";
+import { useDraft } from "../../../parts/forms/use-draft.js";
+import { useQuery } from "../../../parts/requests/use-query.js";
 import { ObstacleStep } from "../ballot/obstacle.js";
 import { VoteStep } from "../ballot/vote-step.js";
 import { ChooseStep, KeepStep } from "./difference-steps.js";

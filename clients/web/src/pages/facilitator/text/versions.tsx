@@ -4,7 +4,7 @@ import { useTimes } from "../../../parts/app-context.js";
 import { Changes } from "../../../parts/text/pieces.js";
 import { t } from "../../../messages/messages.js";
 import type { TextDetails } from "../../../features/chair/types.js";
-import { useQuery } from "../../../parts/use-query.js";
+import { useQuery } from "../../../parts/requests/use-query.js";
 
 /** The earlier versions, and the changes since the chosen one. */
 export function Versions({ text }: { readonly text: TextDetails }) {

@@ -3,7 +3,7 @@ import { afterObjection } from "../../../features/chair/disagreement.js";
 import { amendmentsToDecide, lastBallotOnWhole } from "../../../features/chair/stage.js";
 import { useText } from "../../../features/chair/text-query.js";
 import { t } from "../../../messages/messages.js";
-import { Loading } from "../../../parts/loading.js";
+import { Loading } from "../../../parts/frame/loading.js";
 import { Paragraphs } from "../../../parts/text/paragraphs.js";
 import { BallotPanel } from "../ballot/ballot-panel.js";
 import { AfterTie } from "../ballot/disagreement.js";

@@ -7,14 +7,14 @@ import {
 } from "../../../api/generated/notices.js";
 import type { SecretariatAnnouncementsQuery } from "../../../api/generated/types.js";
 import { locale, t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
+import { useAction } from "../../../parts/forms/action.js";
 import { announceNow } from "../../../parts/announcer.js";
 import { useTimes } from "../../../parts/app-context.js";
-import { Confirmation } from "../../../parts/confirmation.js";
-import { Loading } from "../../../parts/loading.js";
+import { Confirmation } from "../../../parts/forms/confirmation.js";
+import { Loading } from "../../../parts/frame/loading.js";
 import { Problem } from "../../../parts/problem.js";
-import { type DraftField, useDraft } from "../../../parts/use-draft.js";
-import { useQuery } from "../../../parts/use-query.js";
+import { type DraftField, useDraft } from "../../../parts/forms/use-draft.js";
+import { useQuery } from "../../../parts/requests/use-query.js";
 import { Empty } from "../../../parts/empty.js";
 import { AnnouncementText } from "../../../features/notices/notice-row.js";
 

@@ -3,11 +3,11 @@ import { SecretariatApiTokensDocument, SecretariatRevokeApiTokenDocument } from 
 import type { SecretariatApiTokensQuery } from "../../../api/generated/types.js";
 import { list } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
+import { useAction } from "../../../parts/forms/action.js";
 import { useTimes } from "../../../parts/app-context.js";
-import { Confirmation } from "../../../parts/confirmation.js";
-import { Loading } from "../../../parts/loading.js";
-import { useQuery } from "../../../parts/use-query.js";
+import { Confirmation } from "../../../parts/forms/confirmation.js";
+import { Loading } from "../../../parts/frame/loading.js";
+import { useQuery } from "../../../parts/requests/use-query.js";
 import { Empty } from "../../../parts/empty.js";
 import { NewToken } from "./new-token.js";
 

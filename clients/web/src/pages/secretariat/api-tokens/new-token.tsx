@@ -1,9 +1,9 @@
 import { useState } from "react";
 import { SecretariatCreateApiTokenDocument } from "../../../api/generated/api-tokens.js";
 import { t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
-import { CopyButton } from "../../../parts/copy-button.js";
-import { LimitedInput } from "../../../parts/limited-field.js";
+import { useAction } from "../../../parts/forms/action.js";
+import { CopyButton } from "../../../parts/forms/copy-button.js";
+import { LimitedInput } from "../../../parts/forms/limited-field.js";
 import { Problem } from "../../../parts/problem.js";
 
 const SCOPES = [

@@ -5,15 +5,15 @@ import type { SecretariatBadgeNamesQuery } from "../../../api/generated/types.js
 import { number } from "../../../messages/formats.js";
 import { language, t } from "../../../messages/messages.js";
 import type { Translator } from "../../../messages/use-translators.js";
-import { LoadingContent } from "../../../parts/loading.js";
+import { LoadingContent } from "../../../parts/frame/loading.js";
 import { searchable } from "../../../parts/names.js";
 import { type Badge, BadgeSheet, linesBelow, LocalAddressWarning } from "./badge-sheet.js";
 import { EarlierCodes } from "./earlier-codes.js";
 import { useIssueCodes } from "./use-issue-codes.js";
-import { ToOverview } from "../../../parts/to-overview.js";
+import { ToOverview } from "../../../parts/frame/to-overview.js";
 import type { Conference } from "../parts/types.js";
 import { Problem } from "../../../parts/problem.js";
-import { useQuery } from "../../../parts/use-query.js";
+import { useQuery } from "../../../parts/requests/use-query.js";
 import { type Participant, useParticipants } from "../parts/use-participants.js";
 
 type Names = NonNullable<SecretariatBadgeNamesQuery["conference"]>;

@@ -6,11 +6,11 @@ import {
 import type { SecretariatEarlierAccessCodesQuery } from "../../../api/generated/types.js";
 import { number } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
+import { useAction } from "../../../parts/forms/action.js";
 import { useTimes } from "../../../parts/app-context.js";
-import { Confirmation } from "../../../parts/confirmation.js";
-import { LoadingContent } from "../../../parts/loading.js";
-import { useQuery } from "../../../parts/use-query.js";
+import { Confirmation } from "../../../parts/forms/confirmation.js";
+import { LoadingContent } from "../../../parts/frame/loading.js";
+import { useQuery } from "../../../parts/requests/use-query.js";
 
 type Code = NonNullable<
   NonNullable<SecretariatEarlierAccessCodesQuery["conference"]>["earlierAccessCodes"]

@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useState } from "react";
-import { Dialog } from "../../../parts/dialog.js";
+import { Dialog } from "../../../parts/forms/dialog.js";
 import { t } from "../../../messages/messages.js";
 
 /** Everything that leads to another page of the web app: links, and buttons marked with `data-leaves`. */

@@ -1,6 +1,6 @@
 import { useState } from "react";
 import { SecretariatIssueAccessCodesDocument } from "../../../api/generated/secretariat.js";
-import { useAction } from "../../../parts/action.js";
+import { useAction } from "../../../parts/forms/action.js";
 import { useApp } from "../../../parts/app-context.js";
 import type { Conference } from "../parts/types.js";
 

@@ -1,7 +1,7 @@
 import { useState } from "react";
 import { SecretariatExtendConsultationDocument } from "../../../api/generated/consultation.js";
 import { t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
+import { useAction } from "../../../parts/forms/action.js";
 import { localTime } from "../../../parts/dates.js";
 import { Problem } from "../../../parts/problem.js";
 import type { DeskConference, DeskConsultation } from "../../../features/consultation/types.js";

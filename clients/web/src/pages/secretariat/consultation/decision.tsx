@@ -1,8 +1,8 @@
 import { type ReactNode, useEffect, useRef } from "react";
 import { t } from "../../../messages/messages.js";
-import type { Action } from "../../../parts/action.js";
+import type { Action } from "../../../parts/forms/action.js";
 import { Problem } from "../../../parts/problem.js";
-import { StepButton } from "../../../parts/step-button.js";
+import { StepButton } from "../../../parts/forms/step-button.js";
 
 interface DecisionProps {
   readonly label: string;

@@ -1,8 +1,8 @@
 import { createContext, type FormEvent, type ReactNode, use, useEffect, useId, useRef, useState } from "react";
 import type { Locale } from "../../../api/generated/types.js";
 import { locale, t } from "../../../messages/messages.js";
-import { enumLabel } from "../../../parts/action.js";
-import { LimitedInput, LimitedTextarea } from "../../../parts/limited-field.js";
+import { enumLabel } from "../../../parts/forms/action.js";
+import { LimitedInput, LimitedTextarea } from "../../../parts/forms/limited-field.js";
 import { titleIn, type Titles } from "../../../features/planning/titles.js";
 
 /** What is wrong, by the name of the field. */

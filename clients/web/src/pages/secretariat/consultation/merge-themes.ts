@@ -1,4 +1,4 @@
-import { isSame } from "../../../parts/rebase.js";
+import { isSame } from "../../../parts/forms/rebase.js";
 import type { ThemeValues } from "../../../features/consultation/types.js";
 
 /**

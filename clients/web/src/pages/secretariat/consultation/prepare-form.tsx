@@ -5,13 +5,13 @@ import {
 } from "../../../api/generated/consultation.js";
 import type { Locale } from "../../../api/generated/types.js";
 import { t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
+import { useAction } from "../../../parts/forms/action.js";
 import { useApp } from "../../../parts/app-context.js";
-import { Loading } from "../../../parts/loading.js";
+import { Loading } from "../../../parts/frame/loading.js";
 import { Problem } from "../../../parts/problem.js";
-import { useDraft } from "../../../parts/use-draft.js";
-import { useQuery } from "../../../parts/use-query.js";
-import { rebase } from "../../../parts/rebase.js";
+import { useDraft } from "../../../parts/forms/use-draft.js";
+import { useQuery } from "../../../parts/requests/use-query.js";
+import { rebase } from "../../../parts/forms/rebase.js";
 import type { DeskConference } from "../../../features/consultation/types.js";
 import { ClosingTimeFields } from "./closing-time.js";
 import { CheckedForm, mainLanguage, OtherLanguages, type Words, WordsField } from "./form-field.js";

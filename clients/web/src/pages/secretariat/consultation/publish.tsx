@@ -5,9 +5,9 @@ import {
 } from "../../../api/generated/consultation.js";
 import type { PublishedFigures } from "../../../api/generated/types.js";
 import { locale, t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
-import { Loading } from "../../../parts/loading.js";
-import { useQuery } from "../../../parts/use-query.js";
+import { useAction } from "../../../parts/forms/action.js";
+import { Loading } from "../../../parts/frame/loading.js";
+import { useQuery } from "../../../parts/requests/use-query.js";
 import { Results } from "../../../features/consultation/results.js";
 import type { ReviewedConsultation } from "../../../features/consultation/types.js";
 import { Decision } from "./decision.js";

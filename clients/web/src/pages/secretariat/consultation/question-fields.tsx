@@ -1,6 +1,6 @@
 import type { ConsultationQuestionKind, Locale } from "../../../api/generated/types.js";
 import { t } from "../../../messages/messages.js";
-import { enumLabel } from "../../../parts/action.js";
+import { enumLabel } from "../../../parts/forms/action.js";
 import { FormField, mainLanguage, OtherLanguages, type Words, WordsField } from "./form-field.js";
 import { LIMITS, type QuestionValues } from "./prepared-values.js";
 

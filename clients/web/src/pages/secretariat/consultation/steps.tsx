@@ -5,7 +5,7 @@ import {
 } from "../../../api/generated/consultation.js";
 import { list } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
-import { enumLabel, type Outcome, useAction } from "../../../parts/action.js";
+import { enumLabel, type Outcome, useAction } from "../../../parts/forms/action.js";
 import { useTimes } from "../../../parts/app-context.js";
 import { scaleHint } from "../../../features/consultation/scale.js";
 import type { DeskConference, DeskConsultation } from "../../../features/consultation/types.js";

@@ -1,10 +1,10 @@
 import { SecretariatFileThemesDocument } from "../../../api/generated/consultation.js";
 import type { Locale } from "../../../api/generated/types.js";
 import { locale, t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
+import { useAction } from "../../../parts/forms/action.js";
 import { Problem } from "../../../parts/problem.js";
-import { isSame } from "../../../parts/rebase.js";
-import { useDraft } from "../../../parts/use-draft.js";
+import { isSame } from "../../../parts/forms/rebase.js";
+import { useDraft } from "../../../parts/forms/use-draft.js";
 import type { ReviewedConsultation, ThemeValues } from "../../../features/consultation/types.js";
 import { writeTitles } from "../../../features/planning/titles.js";
 import { CheckedForm, mainLanguage, OtherLanguages, type Words, WordsField } from "./form-field.js";

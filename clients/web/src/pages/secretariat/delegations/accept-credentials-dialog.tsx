@@ -4,13 +4,13 @@ import { SecretariatDelegationsDocument } from "../../../api/generated/secretari
 import { AcceptCredentialsDocument } from "../../../api/generated/set-up.js";
 import { list } from "../../../messages/formats.js";
 import { locale, t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
-import { Dialog } from "../../../parts/dialog.js";
-import { LimitedInput } from "../../../parts/limited-field.js";
-import { Loading } from "../../../parts/loading.js";
+import { useAction } from "../../../parts/forms/action.js";
+import { Dialog } from "../../../parts/forms/dialog.js";
+import { LimitedInput } from "../../../parts/forms/limited-field.js";
+import { Loading } from "../../../parts/frame/loading.js";
 import { nameOf, sortByName } from "../../../parts/names.js";
 import { Problem } from "../../../parts/problem.js";
-import { useQuery } from "../../../parts/use-query.js";
+import { useQuery } from "../../../parts/requests/use-query.js";
 import type { Conference, Delegation } from "../parts/types.js";
 
 interface AcceptCredentialsDialogProps {

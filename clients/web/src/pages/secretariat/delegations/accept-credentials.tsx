@@ -1,5 +1,5 @@
 import { t } from "../../../messages/messages.js";
-import { useDialogs } from "../../../parts/dialog.js";
+import { useDialogs } from "../../../parts/forms/dialog.js";
 import type { Conference } from "../parts/types.js";
 import { AcceptCredentialsDialog } from "./accept-credentials-dialog.js";
 

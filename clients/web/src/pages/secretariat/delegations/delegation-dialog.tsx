@@ -8,17 +8,17 @@ import {
 } from "../../../api/generated/secretariat.js";
 import type { CredentialsRuling, DelegateFunction } from "../../../api/generated/types.js";
 import { useTimes } from "../../../parts/app-context.js";
-import { enumLabel, useAction } from "../../../parts/action.js";
-import { Dialog } from "../../../parts/dialog.js";
-import { LimitedInput, LimitedTextarea } from "../../../parts/limited-field.js";
+import { enumLabel, useAction } from "../../../parts/forms/action.js";
+import { Dialog } from "../../../parts/forms/dialog.js";
+import { LimitedInput, LimitedTextarea } from "../../../parts/forms/limited-field.js";
 import { nameOf } from "../../../parts/names.js";
-import { useDraft } from "../../../parts/use-draft.js";
+import { useDraft } from "../../../parts/forms/use-draft.js";
 import { list } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
 import { People } from "./people.js";
 import type { Conference, Delegation } from "../parts/types.js";
 import { Problem } from "../../../parts/problem.js";
-import { useQuery } from "../../../parts/use-query.js";
+import { useQuery } from "../../../parts/requests/use-query.js";
 
 interface DelegationDialogProps {
   readonly delegation: Delegation;

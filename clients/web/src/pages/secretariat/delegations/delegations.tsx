@@ -1,6 +1,6 @@
 import { useMemo, useState } from "react";
 import { SecretariatDelegationsDocument } from "../../../api/generated/secretariat.js";
-import { enumLabel } from "../../../parts/action.js";
+import { enumLabel } from "../../../parts/forms/action.js";
 import { Icon } from "../../../parts/icon.js";
 import { nameOf, searchable, sortByName } from "../../../parts/names.js";
 import { number } from "../../../messages/formats.js";
@@ -8,8 +8,8 @@ import { locale, t } from "../../../messages/messages.js";
 import { AcceptCredentials } from "./accept-credentials.js";
 import { DelegationDialog } from "./delegation-dialog.js";
 import type { Conference, Delegation } from "../parts/types.js";
-import { useQuery } from "../../../parts/use-query.js";
-import { LoadingContent } from "../../../parts/loading.js";
+import { useQuery } from "../../../parts/requests/use-query.js";
+import { LoadingContent } from "../../../parts/frame/loading.js";
 import { Empty } from "../../../parts/empty.js";
 
 /** All delegations, with a search field. A click on a delegation opens its dialog. */

@@ -6,11 +6,11 @@ import {
   SecretariatWithdrawDelegateDocument,
 } from "../../../api/generated/secretariat.js";
 import type { DelegateFunction } from "../../../api/generated/types.js";
-import { enumLabel, useAction } from "../../../parts/action.js";
+import { enumLabel, useAction } from "../../../parts/forms/action.js";
 import { FUNCTIONS } from "../../../parts/delegate-functions.js";
-import { LimitedInput } from "../../../parts/limited-field.js";
-import { Select } from "../../../parts/select.js";
-import { useDraft } from "../../../parts/use-draft.js";
+import { LimitedInput } from "../../../parts/forms/limited-field.js";
+import { Select } from "../../../parts/forms/select.js";
+import { useDraft } from "../../../parts/forms/use-draft.js";
 import { t } from "../../../messages/messages.js";
 import type { Delegation } from "../parts/types.js";
 import { Problem } from "../../../parts/problem.js";

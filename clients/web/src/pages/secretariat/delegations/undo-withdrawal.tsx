@@ -1,7 +1,7 @@
 import { useState } from "react";
 import { SecretariatAddDelegateDocument } from "../../../api/generated/secretariat.js";
 import { t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
+import { useAction } from "../../../parts/forms/action.js";
 import { Problem } from "../../../parts/problem.js";
 import type { Delegation } from "../parts/types.js";
 

@@ -7,7 +7,7 @@ import { EnrolmentTable, problemIn } from "./enrolment-table.js";
 import { Undo } from "./enrolment-undo.js";
 import { partsOf } from "./list-parts.js";
 import { ListProgress } from "./list-progress.js";
-import { ToOverview } from "../../../parts/to-overview.js";
+import { ToOverview } from "../../../parts/frame/to-overview.js";
 import type { Line } from "../parts/types.js";
 import type { Enrol } from "./use-delegate-list.js";
 import { writeCsv } from "./write-csv.js";

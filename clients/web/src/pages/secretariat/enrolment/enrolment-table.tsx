@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { enumLabel } from "../../../parts/action.js";
+import { enumLabel } from "../../../parts/forms/action.js";
 import { list, number } from "../../../messages/formats.js";
 import { isKey, t } from "../../../messages/messages.js";
 import { withEnglish } from "../../../parts/failure.js";

@@ -1,6 +1,6 @@
 import { type ChangeEvent, useId, useRef, useState } from "react";
 import { t } from "../../../messages/messages.js";
-import { useDialogs } from "../../../parts/dialog.js";
+import { useDialogs } from "../../../parts/forms/dialog.js";
 import { Problem } from "../../../parts/problem.js";
 import { CheckedList } from "./checked-list.js";
 import { forgetFile } from "../parts/forget-file.js";

@@ -1,5 +1,5 @@
 import type { DelegateFunction, DelegateListColumnContent } from "../../../api/generated/types.js";
-import { enumLabel } from "../../../parts/action.js";
+import { enumLabel } from "../../../parts/forms/action.js";
 import { nameOf, sortNames } from "../../../parts/names.js";
 import { list as listOf } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";

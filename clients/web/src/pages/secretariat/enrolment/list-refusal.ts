@@ -1,6 +1,6 @@
 import type { ConferenceTimes } from "../../../messages/formats.js";
 import { isKey, t } from "../../../messages/messages.js";
-import { errorMessage } from "../../../parts/action.js";
+import { errorMessage } from "../../../parts/forms/action.js";
 import { withEnglish } from "../../../parts/failure.js";
 
 type Refusal = {

@@ -2,7 +2,7 @@ import { useState } from "react";
 import { SecretariatListSampleDocument } from "../../../api/generated/secretariat.js";
 import { locale, t } from "../../../messages/messages.js";
 import { queryServer } from "../../../live/repeated-queries.js";
-import { enumLabel, errorMessage } from "../../../parts/action.js";
+import { enumLabel, errorMessage } from "../../../parts/forms/action.js";
 import { useApp, useTimes } from "../../../parts/app-context.js";
 import { nameOf } from "../../../parts/names.js";
 import { Problem } from "../../../parts/problem.js";

@@ -6,7 +6,7 @@ import type { DelegateRowInput } from "../../../api/generated/types.js";
 import { queryServer } from "../../../live/repeated-queries.js";
 import { useApp, useTimes } from "../../../parts/app-context.js";
 import { codeOf } from "../../../parts/failure.js";
-import { errorMessage } from "../../../parts/action.js";
+import { errorMessage } from "../../../parts/forms/action.js";
 import { loadRefusals, locale } from "../../../messages/messages.js";
 import { nameOf } from "../../../parts/names.js";
 import { type Question, questionsAbout, valueOf } from "./list-answers.js";

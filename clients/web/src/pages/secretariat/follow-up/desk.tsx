@@ -1,7 +1,7 @@
 import { FollowUpPageDocument } from "../../../api/generated/follow-up.js";
 import { locale } from "../../../messages/messages.js";
-import { LoadingContent } from "../../../parts/loading.js";
-import { useQuery } from "../../../parts/use-query.js";
+import { LoadingContent } from "../../../parts/frame/loading.js";
+import { useQuery } from "../../../parts/requests/use-query.js";
 import { FollowUp } from "../../../features/follow-up/follow-up.js";
 
 /** The follow-up on the secretariat page. */

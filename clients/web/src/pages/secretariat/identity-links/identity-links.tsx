@@ -6,13 +6,13 @@ import {
 } from "../../../api/generated/identity-links.js";
 import { list } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
-import { Confirmation } from "../../../parts/confirmation.js";
-import { LimitedInput } from "../../../parts/limited-field.js";
-import { LoadingContent } from "../../../parts/loading.js";
+import { useAction } from "../../../parts/forms/action.js";
+import { Confirmation } from "../../../parts/forms/confirmation.js";
+import { LimitedInput } from "../../../parts/forms/limited-field.js";
+import { LoadingContent } from "../../../parts/frame/loading.js";
 import { searchable } from "../../../parts/names.js";
 import { Problem } from "../../../parts/problem.js";
-import { useDraft } from "../../../parts/use-draft.js";
+import { useDraft } from "../../../parts/forms/use-draft.js";
 import { useDescribedPeople } from "../badges/badges.js";
 import type { Participant } from "../parts/use-participants.js";
 import { type Entries, type Kind, readPasted, withWrongEntry } from "./entries.js";

@@ -3,8 +3,8 @@ import { JoiningOpenDocument } from "../../../api/generated/joining.js";
 import { JoiningDesk } from "../../../features/joining/desk.js";
 import { type Joining, useLoadedJoining } from "../../../features/joining/use-joining.js";
 import { locale, t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
-import { LoadingContent } from "../../../parts/loading.js";
+import { useAction } from "../../../parts/forms/action.js";
+import { LoadingContent } from "../../../parts/frame/loading.js";
 import { Problem } from "../../../parts/problem.js";
 import { StructureVersion } from "../parts/structure-version.js";
 

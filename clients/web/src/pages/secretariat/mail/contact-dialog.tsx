@@ -2,10 +2,10 @@ import { type FormEvent, useId, useState } from "react";
 import { SecretariatSetContactDocument } from "../../../api/generated/mail.js";
 import type { Locale, SecretariatMailRecipientsQuery } from "../../../api/generated/types.js";
 import { LOCALES, t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
-import { Dialog } from "../../../parts/dialog.js";
+import { useAction } from "../../../parts/forms/action.js";
+import { Dialog } from "../../../parts/forms/dialog.js";
 import { Problem } from "../../../parts/problem.js";
-import { Select } from "../../../parts/select.js";
+import { Select } from "../../../parts/forms/select.js";
 
 type Conference = NonNullable<SecretariatMailRecipientsQuery["conference"]>;
 export type Recipient = NonNullable<Conference["mailRecipients"]>["nodes"][number];

@@ -3,8 +3,8 @@ import { SecretariatDemoMailsDocument } from "../../../api/generated/mail.js";
 import { t } from "../../../messages/messages.js";
 import { useTimes } from "../../../parts/app-context.js";
 import { Empty } from "../../../parts/empty.js";
-import { LoadingContent } from "../../../parts/loading.js";
-import { usePolledQuery } from "../../../parts/use-polled-query.js";
+import { LoadingContent } from "../../../parts/frame/loading.js";
+import { usePolledQuery } from "../../../parts/requests/use-polled-query.js";
 
 const REFRESH_SECONDS = 2;
 

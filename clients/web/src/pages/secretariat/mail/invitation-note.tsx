@@ -1,6 +1,6 @@
 import { t } from "../../../messages/messages.js";
-import { LimitedTextarea } from "../../../parts/limited-field.js";
-import { type DraftField, useDraft } from "../../../parts/use-draft.js";
+import { LimitedTextarea } from "../../../parts/forms/limited-field.js";
+import { type DraftField, useDraft } from "../../../parts/forms/use-draft.js";
 
 /** What the secretariat adds to the invitations. It stays after sending, because more people are invited later. */
 export const useInvitationNote = (conferenceId: string): DraftField => useDraft(`invitation note ${conferenceId}`);

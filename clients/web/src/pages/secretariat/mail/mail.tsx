@@ -8,14 +8,14 @@ import {
 } from "../../../api/generated/mail.js";
 import type { RecipientStatus } from "../../../api/generated/types.js";
 import { t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
+import { useAction } from "../../../parts/forms/action.js";
 import { useTimes } from "../../../parts/app-context.js";
-import { Confirmation } from "../../../parts/confirmation.js";
-import { LoadingContent } from "../../../parts/loading.js";
-import { usePolledQuery } from "../../../parts/use-polled-query.js";
+import { Confirmation } from "../../../parts/forms/confirmation.js";
+import { LoadingContent } from "../../../parts/frame/loading.js";
+import { usePolledQuery } from "../../../parts/requests/use-polled-query.js";
 import { isDemo } from "../../../parts/demo-visit.js";
 import { type Counts, Recipients, REFRESH_SECONDS } from "./recipients.js";
-import { ToOverview } from "../../../parts/to-overview.js";
+import { ToOverview } from "../../../parts/frame/to-overview.js";
 import { InvitationNote, useInvitationNote } from "./invitation-note.js";
 import { DemoMails } from "./demo-mails.js";
 

@@ -1,9 +1,9 @@
 import { SecretariatSendInvitationsDocument } from "../../../api/generated/mail.js";
 import type { Locale } from "../../../api/generated/types.js";
 import { t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
+import { useAction } from "../../../parts/forms/action.js";
 import { useTimes } from "../../../parts/app-context.js";
-import { useDialogs } from "../../../parts/dialog.js";
+import { useDialogs } from "../../../parts/forms/dialog.js";
 import { nameOf } from "../../../parts/names.js";
 import { Problem } from "../../../parts/problem.js";
 import { ContactDialog, type Recipient } from "./contact-dialog.js";

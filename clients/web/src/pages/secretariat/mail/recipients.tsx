@@ -4,8 +4,8 @@ import type { Locale, RecipientStatus } from "../../../api/generated/types.js";
 import { number } from "../../../messages/formats.js";
 import { locale, t } from "../../../messages/messages.js";
 import { Empty } from "../../../parts/empty.js";
-import { Loading } from "../../../parts/loading.js";
-import { usePolledQuery } from "../../../parts/use-polled-query.js";
+import { Loading } from "../../../parts/frame/loading.js";
+import { usePolledQuery } from "../../../parts/requests/use-polled-query.js";
 import { RecipientRow } from "./recipient-row.js";
 
 /** Attempts and their results publish no events. */

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useRef } from "react";
-import { enumLabel } from "../../../parts/action.js";
-import { move, MoveButtons } from "../../../parts/move-buttons.js";
+import { enumLabel } from "../../../parts/forms/action.js";
+import { move, MoveButtons } from "../../../parts/forms/move-buttons.js";
 import { list } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
 import { removeAt, renameItem, replaceAt } from "./changes.js";

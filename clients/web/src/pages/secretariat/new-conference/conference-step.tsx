@@ -1,6 +1,6 @@
 import { useState } from "react";
 import { Link } from "wouter";
-import { enumLabel } from "../../../parts/action.js";
+import { enumLabel } from "../../../parts/forms/action.js";
 import { day, zoneName } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
 import { takeOverAgendas } from "./changes.js";

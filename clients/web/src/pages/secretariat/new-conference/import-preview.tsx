@@ -1,7 +1,7 @@
-import { enumLabel } from "../../../parts/action.js";
+import { enumLabel } from "../../../parts/forms/action.js";
 import { list, zoneName } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
-import { PlaceAndDays } from "../../../parts/place-and-days.js";
+import { PlaceAndDays } from "../../../parts/time/place-and-days.js";
 import type { Preview } from "./use-conference-import.js";
 
 /** What an import would create. */

@@ -3,7 +3,7 @@ import { useLocation } from "wouter";
 import type { ImportWarningKind } from "../../../api/generated/types.js";
 import { type Key, t } from "../../../messages/messages.js";
 import { Problem } from "../../../parts/problem.js";
-import { useContinueAsSecretariat } from "../../../parts/use-continue-as-secretariat.js";
+import { useContinueAsSecretariat } from "../../../parts/frame/use-continue-as-secretariat.js";
 import { BadgeSheet } from "../badges/badge-sheet.js";
 import { ImportWarnings } from "./import-warnings.js";
 import type { ImportedConference, Warning } from "./use-conference-import.js";

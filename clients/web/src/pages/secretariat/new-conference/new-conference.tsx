@@ -2,7 +2,7 @@ import "./new-conference.css";
 import { type FormEvent, useEffect, useMemo, useRef } from "react";
 import { SecretariatNewConferenceDocument } from "../../../api/generated/secretariat.js";
 import { OfferedRegionsDocument } from "../../../api/generated/set-up.js";
-import { useQuery } from "../../../parts/use-query.js";
+import { useQuery } from "../../../parts/requests/use-query.js";
 import { locale, t } from "../../../messages/messages.js";
 import { causeOf } from "../../../parts/failure.js";
 import { Imported } from "./imported.js";

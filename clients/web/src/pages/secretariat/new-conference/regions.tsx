@@ -1,7 +1,7 @@
 import { useRef, useState } from "react";
 import { list } from "../../../messages/formats.js";
 import { language, t } from "../../../messages/messages.js";
-import { enumLabel } from "../../../parts/action.js";
+import { enumLabel } from "../../../parts/forms/action.js";
 import { addRegion, removeRegion, renameRegion } from "./changes.js";
 import type { ConferenceDraft, LanguageTag, Names, Region } from "./conference-draft.js";
 import { TextField, useForm, usePlacing } from "./form-context.js";

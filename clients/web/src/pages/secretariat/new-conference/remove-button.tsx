@@ -1,5 +1,5 @@
 import { t } from "../../../messages/messages.js";
-import { Dialog, useDialogs } from "../../../parts/dialog.js";
+import { Dialog, useDialogs } from "../../../parts/forms/dialog.js";
 
 interface RemoveButtonProps {
   readonly label: string;

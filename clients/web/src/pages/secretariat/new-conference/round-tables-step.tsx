@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { enumLabel } from "../../../parts/action.js";
+import { enumLabel } from "../../../parts/forms/action.js";
 import { day as formatDay, zoneName } from "../../../messages/formats.js";
 import { language, t } from "../../../messages/messages.js";
 import { Agenda } from "./agenda.js";

@@ -1,6 +1,6 @@
 import { useMemo } from "react";
 import { useApp } from "../../../parts/app-context.js";
-import { useDraft } from "../../../parts/use-draft.js";
+import { useDraft } from "../../../parts/forms/use-draft.js";
 import { deviceTimeZone } from "../../../messages/formats.js";
 import { language, t } from "../../../messages/messages.js";
 import {

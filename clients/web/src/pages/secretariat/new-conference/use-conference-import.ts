@@ -8,7 +8,7 @@ import type {
   SecretariatPreviewConferenceImportMutation,
 } from "../../../api/generated/types.js";
 import { language } from "../../../messages/messages.js";
-import { errorMessage, type SuccessOf, useAction } from "../../../parts/action.js";
+import { errorMessage, type SuccessOf, useAction } from "../../../parts/forms/action.js";
 import { useApp, useTimes } from "../../../parts/app-context.js";
 import { codeOf } from "../../../parts/failure.js";
 

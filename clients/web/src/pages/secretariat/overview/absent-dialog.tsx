@@ -1,9 +1,9 @@
 import { Link } from "wouter";
 import { SecretariatSeatsDocument } from "../../../api/generated/secretariat.js";
-import { Dialog } from "../../../parts/dialog.js";
-import { Loading } from "../../../parts/loading.js";
+import { Dialog } from "../../../parts/forms/dialog.js";
+import { Loading } from "../../../parts/frame/loading.js";
 import { nameOf, sortByName } from "../../../parts/names.js";
-import { useQuery } from "../../../parts/use-query.js";
+import { useQuery } from "../../../parts/requests/use-query.js";
 import { locale, t } from "../../../messages/messages.js";
 
 interface AbsentDialogProps {

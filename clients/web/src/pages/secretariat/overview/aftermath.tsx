@@ -6,13 +6,13 @@ import { ReopenButton } from "../../../features/structure/reopen-button.js";
 import { list } from "../../../messages/formats.js";
 import { locale, t } from "../../../messages/messages.js";
 import { useTimes } from "../../../parts/app-context.js";
-import { hasMet } from "../../../parts/conference-phase.js";
+import { hasMet } from "../../../parts/round-table/conference-phase.js";
 import { Icon } from "../../../parts/icon.js";
 import { LinkRow, RowWords } from "../../../parts/link-list.js";
-import { LoadingContent } from "../../../parts/loading.js";
-import { PlaceAndDays } from "../../../parts/place-and-days.js";
-import { usePolledQuery } from "../../../parts/use-polled-query.js";
-import { useQuery } from "../../../parts/use-query.js";
+import { LoadingContent } from "../../../parts/frame/loading.js";
+import { PlaceAndDays } from "../../../parts/time/place-and-days.js";
+import { usePolledQuery } from "../../../parts/requests/use-polled-query.js";
+import { useQuery } from "../../../parts/requests/use-query.js";
 import type { Conference } from "../parts/types.js";
 import { Checklist, linkTo, REFRESH_SECONDS, type Step } from "./checklist.js";
 

@@ -1,11 +1,11 @@
 import { SecretariatRoundTablesDocument } from "../../../api/generated/secretariat.js";
 import { t } from "../../../messages/messages.js";
 import { useTimes } from "../../../parts/app-context.js";
-import { hasMet, phaseOfConference } from "../../../parts/conference-phase.js";
+import { hasMet, phaseOfConference } from "../../../parts/round-table/conference-phase.js";
 import { Folded } from "../../../parts/folded.js";
-import { LoadingContent } from "../../../parts/loading.js";
+import { LoadingContent } from "../../../parts/frame/loading.js";
 import { useNow } from "../../../parts/use-now.js";
-import { useQuery } from "../../../parts/use-query.js";
+import { useQuery } from "../../../parts/requests/use-query.js";
 import type { Conference } from "../parts/types.js";
 import { Aftermath } from "./aftermath.js";
 import { Preparation, PreparationList } from "./preparation.js";

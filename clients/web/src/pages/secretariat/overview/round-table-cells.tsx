@@ -1,14 +1,14 @@
 import { SecretariatBallotDocument } from "../../../api/generated/secretariat.js";
 import type { SecretariatRoundTableQuery } from "../../../api/generated/types.js";
 import { t } from "../../../messages/messages.js";
-import { enumLabel } from "../../../parts/action.js";
-import { stateLabelOf } from "../../../parts/round-table-state.js";
+import { enumLabel } from "../../../parts/forms/action.js";
+import { stateLabelOf } from "../../../parts/round-table/round-table-state.js";
 import { useApp, useFeedState, useTimes } from "../../../parts/app-context.js";
 import { turnoutOf, turnoutSentence } from "../../../parts/ballot/turnout.js";
-import { Countdown } from "../../../parts/countdown.js";
+import { Countdown } from "../../../parts/time/countdown.js";
 import { Icon } from "../../../parts/icon.js";
 import { nameOf } from "../../../parts/names.js";
-import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
+import { useRoundTableQuery } from "../../../parts/requests/use-round-table-query.js";
 
 export type RoundTable = NonNullable<SecretariatRoundTableQuery["roundTable"]>;
 

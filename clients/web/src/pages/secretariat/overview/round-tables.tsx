@@ -5,9 +5,9 @@ import { SecretariatRoundTablesDocument } from "../../../api/generated/secretari
 import { queryServer } from "../../../live/repeated-queries.js";
 import { useApp } from "../../../parts/app-context.js";
 import { useNow } from "../../../parts/use-now.js";
-import { useQuery } from "../../../parts/use-query.js";
+import { useQuery } from "../../../parts/requests/use-query.js";
 import { t } from "../../../messages/messages.js";
-import { LoadingContent } from "../../../parts/loading.js";
+import { LoadingContent } from "../../../parts/frame/loading.js";
 import { Empty } from "../../../parts/empty.js";
 import { RoundTableRow, type WatchedSitting } from "./round-table-row.js";
 import { shareSubscription } from "./share-subscription.js";

@@ -1,8 +1,8 @@
 import type { ReactNode } from "react";
 import { Link } from "wouter";
-import { enumLabel } from "../../../parts/action.js";
+import { enumLabel } from "../../../parts/forms/action.js";
 import { useTimes } from "../../../parts/app-context.js";
-import { useDialogs } from "../../../parts/dialog.js";
+import { useDialogs } from "../../../parts/forms/dialog.js";
 import { Icon } from "../../../parts/icon.js";
 import { nameOf } from "../../../parts/names.js";
 import { list } from "../../../messages/formats.js";

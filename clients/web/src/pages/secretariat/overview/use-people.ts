@@ -1,7 +1,7 @@
 import type { CombinedError } from "urql";
 import { SecretariatAccessDocument, SecretariatDelegationsDocument } from "../../../api/generated/secretariat.js";
 import { locale } from "../../../messages/messages.js";
-import { useQuery } from "../../../parts/use-query.js";
+import { useQuery } from "../../../parts/requests/use-query.js";
 import type { Delegation } from "../parts/types.js";
 import type { Share } from "./tasks.js";
 

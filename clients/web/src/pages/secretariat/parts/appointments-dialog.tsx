@@ -1,11 +1,11 @@
 import { type FormEvent, useState } from "react";
 import { SecretariatAppointDocument, SecretariatEndAppointmentDocument } from "../../../api/generated/secretariat.js";
 import type { AppointmentRole } from "../../../api/generated/types.js";
-import { enumLabel, useAction } from "../../../parts/action.js";
-import { Dialog } from "../../../parts/dialog.js";
-import { Loading } from "../../../parts/loading.js";
+import { enumLabel, useAction } from "../../../parts/forms/action.js";
+import { Dialog } from "../../../parts/forms/dialog.js";
+import { Loading } from "../../../parts/frame/loading.js";
 import { Problem } from "../../../parts/problem.js";
-import { Select } from "../../../parts/select.js";
+import { Select } from "../../../parts/forms/select.js";
 import { t } from "../../../messages/messages.js";
 import { type Participant, useParticipants } from "./use-participants.js";
 

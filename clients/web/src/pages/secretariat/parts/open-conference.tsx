@@ -1,8 +1,8 @@
 import { useState } from "react";
 import { SecretariatOpenConferenceDocument } from "../../../api/generated/secretariat.js";
-import { useAction } from "../../../parts/action.js";
+import { useAction } from "../../../parts/forms/action.js";
 import { useTimes } from "../../../parts/app-context.js";
-import { Confirmation } from "../../../parts/confirmation.js";
+import { Confirmation } from "../../../parts/forms/confirmation.js";
 import { Icon, type IconName } from "../../../parts/icon.js";
 import { Problem } from "../../../parts/problem.js";
 import { useNow } from "../../../parts/use-now.js";

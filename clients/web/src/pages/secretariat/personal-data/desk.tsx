@@ -4,8 +4,8 @@ import { PersonalDataRecordsDocument } from "../../../api/generated/personal-dat
 import type { PersonalDataRecordsQuery } from "../../../api/generated/types.js";
 import { t } from "../../../messages/messages.js";
 import { useTimes } from "../../../parts/app-context.js";
-import { Loading } from "../../../parts/loading.js";
-import { useQuery } from "../../../parts/use-query.js";
+import { Loading } from "../../../parts/frame/loading.js";
+import { useQuery } from "../../../parts/requests/use-query.js";
 import { People } from "./people.js";
 import { type TextFilter, Texts } from "./texts.js";
 

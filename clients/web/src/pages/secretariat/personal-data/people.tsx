@@ -5,14 +5,14 @@ import {
   PersonalDataDelegationsDocument,
 } from "../../../api/generated/personal-data.js";
 import { locale, t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
+import { useAction } from "../../../parts/forms/action.js";
 import { announceNow } from "../../../parts/announcer.js";
-import { Confirmation } from "../../../parts/confirmation.js";
-import { LimitedInput } from "../../../parts/limited-field.js";
-import { Loading } from "../../../parts/loading.js";
+import { Confirmation } from "../../../parts/forms/confirmation.js";
+import { LimitedInput } from "../../../parts/forms/limited-field.js";
+import { Loading } from "../../../parts/frame/loading.js";
 import { nameOf, searchable } from "../../../parts/names.js";
 import { Problem } from "../../../parts/problem.js";
-import { useQuery } from "../../../parts/use-query.js";
+import { useQuery } from "../../../parts/requests/use-query.js";
 import { type Participant, useParticipants } from "../parts/use-participants.js";
 
 const MAX_SHOWN = 20;

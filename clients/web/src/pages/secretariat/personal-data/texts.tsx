@@ -2,13 +2,13 @@ import { type FormEvent, useState } from "react";
 import { PersonalDataEraseTextDocument, PersonalDataTextsDocument } from "../../../api/generated/personal-data.js";
 import type { PersonalDataTextsQuery } from "../../../api/generated/types.js";
 import { locale, t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
+import { useAction } from "../../../parts/forms/action.js";
 import { announceNow } from "../../../parts/announcer.js";
 import { useTimes } from "../../../parts/app-context.js";
-import { Confirmation } from "../../../parts/confirmation.js";
-import { Loading } from "../../../parts/loading.js";
-import { useQuery } from "../../../parts/use-query.js";
-import { isTooLongToSearch, SEARCH_LIMITS } from "../../../parts/search-limits.js";
+import { Confirmation } from "../../../parts/forms/confirmation.js";
+import { Loading } from "../../../parts/frame/loading.js";
+import { useQuery } from "../../../parts/requests/use-query.js";
+import { isTooLongToSearch, SEARCH_LIMITS } from "../../../parts/forms/search-limits.js";
 import type { Participant } from "../parts/use-participants.js";
 
 type Text = NonNullable<NonNullable<PersonalDataTextsQuery["conference"]>["erasableTexts"]>[number];

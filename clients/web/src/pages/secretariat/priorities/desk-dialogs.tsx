@@ -7,9 +7,9 @@ import {
 } from "../../../api/generated/priority-desk.js";
 import type { Locale, PriorityRowsFieldsFragment } from "../../../api/generated/types.js";
 import { locale, t } from "../../../messages/messages.js";
-import { enumLabel, useAction } from "../../../parts/action.js";
-import { useDraft } from "../../../parts/use-draft.js";
-import { type Closable, FormDialog } from "../../../parts/form-dialog.js";
+import { enumLabel, useAction } from "../../../parts/forms/action.js";
+import { useDraft } from "../../../parts/forms/use-draft.js";
+import { type Closable, FormDialog } from "../../../parts/forms/form-dialog.js";
 
 type Table = NonNullable<PriorityRowsFieldsFragment["priorityTable"]>;
 type Topic = Table["reports"][number]["topics"][number];

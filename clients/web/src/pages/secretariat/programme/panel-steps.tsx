@@ -12,9 +12,9 @@ import {
 } from "../../../features/presentation/use-presentation-editing.js";
 import { list } from "../../../messages/formats.js";
 import { locale, t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
-import { Loading } from "../../../parts/loading.js";
-import { useQuery } from "../../../parts/use-query.js";
+import { useAction } from "../../../parts/forms/action.js";
+import { Loading } from "../../../parts/frame/loading.js";
+import { useQuery } from "../../../parts/requests/use-query.js";
 
 type RoundTable = NonNullable<SpeakersPlanQuery["roundTable"]>;
 

@@ -1,6 +1,6 @@
 import type { Locale, ProgrammePlanQuery, SittingInput, SittingKind } from "../../../api/generated/types.js";
 import type { Sitting } from "../../../features/programme/entries.js";
-import { findSaved, isSame, rebase } from "../../../parts/rebase.js";
+import { findSaved, isSame, rebase } from "../../../parts/forms/rebase.js";
 import { readTitles, titleIn, type Titles, writeTitles } from "../../../features/planning/titles.js";
 
 export type Plan = NonNullable<ProgrammePlanQuery["conference"]>;

@@ -2,7 +2,7 @@ import { Link } from "wouter";
 import { PresentationDialog } from "../../../features/presentation/presentation-dialog.js";
 import type { AgendaTools } from "../../../features/programme/sitting-agenda.js";
 import { t } from "../../../messages/messages.js";
-import { useDialogs } from "../../../parts/dialog.js";
+import { useDialogs } from "../../../parts/forms/dialog.js";
 import type { Plan } from "./programme-changes.js";
 
 export type PlannedRoundTable = Plan["roundTables"][number];

@@ -5,12 +5,12 @@ import {
   SecretariatRehearsalDocument,
 } from "../../../api/generated/secretariat.js";
 import type { RehearsalFieldsFragment } from "../../../api/generated/types.js";
-import { enumLabel, useAction } from "../../../parts/action.js";
+import { enumLabel, useAction } from "../../../parts/forms/action.js";
 import { number } from "../../../messages/formats.js";
 import { language, t } from "../../../messages/messages.js";
 import { Problem } from "../../../parts/problem.js";
 import { pathIn, signInLink } from "../../../parts/routes.js";
-import { useQuery } from "../../../parts/use-query.js";
+import { useQuery } from "../../../parts/requests/use-query.js";
 
 /** A small, fast conference that people can watch. */
 const SIZE = { delegationCount: 24, agendaItemsPerRoundTable: 2, speed: 10 };

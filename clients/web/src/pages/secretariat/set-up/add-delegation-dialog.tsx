@@ -6,10 +6,10 @@ import type { Effect } from "../../../features/structure/effects.js";
 import { type Option, SelectField, TextField } from "../../../features/structure/field.js";
 import type { SendChange } from "../../../features/structure/use-change.js";
 import { locale, t, tag } from "../../../messages/messages.js";
-import type { Closable } from "../../../parts/form-dialog.js";
-import { Loading } from "../../../parts/loading.js";
+import type { Closable } from "../../../parts/forms/form-dialog.js";
+import { Loading } from "../../../parts/frame/loading.js";
 import { searchable } from "../../../parts/names.js";
-import { usePolledQuery } from "../../../parts/use-polled-query.js";
+import { usePolledQuery } from "../../../parts/requests/use-polled-query.js";
 import { useSendValues } from "./use-send-values.js";
 
 interface AddDelegationDialogProps extends Closable {

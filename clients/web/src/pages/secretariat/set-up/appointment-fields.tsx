@@ -1,7 +1,7 @@
 import type { AppointmentRole } from "../../../api/generated/types.js";
 import { type Option, SelectField } from "../../../features/structure/field.js";
 import { t } from "../../../messages/messages.js";
-import { enumLabel } from "../../../parts/action.js";
+import { enumLabel } from "../../../parts/forms/action.js";
 import { ROLES } from "../parts/appointments-dialog.js";
 import { shortNameOf, useStructure } from "./structure.js";
 

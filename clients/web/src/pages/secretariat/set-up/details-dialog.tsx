@@ -7,8 +7,8 @@ import { FieldGroup, RangeField, SelectField, TextField, Tick } from "../../../f
 import type { SendChange } from "../../../features/structure/use-change.js";
 import { days, list, zoneName } from "../../../messages/formats.js";
 import { locale, LOCALES, t } from "../../../messages/messages.js";
-import { enumLabel } from "../../../parts/action.js";
-import type { Closable } from "../../../parts/form-dialog.js";
+import { enumLabel } from "../../../parts/forms/action.js";
+import type { Closable } from "../../../parts/forms/form-dialog.js";
 import { useSendValues } from "./use-send-values.js";
 import { changedValues, type SetUpConference, useStructure } from "./structure.js";
 import { changedTranslations, TranslationFields, type Translations, translationsOf } from "./translations.js";

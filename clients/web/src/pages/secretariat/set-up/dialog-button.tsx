@@ -1,6 +1,6 @@
 import type { MouseEvent, ReactNode } from "react";
 import { t } from "../../../messages/messages.js";
-import { Dialog, useDialogs } from "../../../parts/dialog.js";
+import { Dialog, useDialogs } from "../../../parts/forms/dialog.js";
 
 interface DialogButtonProps {
   readonly className?: string;

@@ -5,7 +5,7 @@ import { t } from "../../../messages/messages.js";
 import { useApp } from "../../../parts/app-context.js";
 import { causeOf } from "../../../parts/failure.js";
 import { Problem } from "../../../parts/problem.js";
-import { saveFile } from "../../../parts/save-response.js";
+import { saveFile } from "../../../parts/files/save-response.js";
 import { useStructure } from "./structure.js";
 
 /** Saves the set-up as a conference file. */

@@ -2,14 +2,14 @@ import { useState } from "react";
 import { SecretariatOpenHallScreenDocument } from "../../../api/generated/secretariat.js";
 import { usePublicOrigin } from "../../../features/joining/use-public-origin.js";
 import { useTimes } from "../../../parts/app-context.js";
-import { CopyButton } from "../../../parts/copy-button.js";
-import { useAction } from "../../../parts/action.js";
-import { Dialog } from "../../../parts/dialog.js";
+import { CopyButton } from "../../../parts/forms/copy-button.js";
+import { useAction } from "../../../parts/forms/action.js";
+import { Dialog } from "../../../parts/forms/dialog.js";
 import { language, t } from "../../../messages/messages.js";
 import { signInLink } from "../../../parts/routes.js";
 import { Qr } from "../../../parts/qr-code.js";
 import { Problem } from "../../../parts/problem.js";
-import { Confirmation } from "../../../parts/confirmation.js";
+import { Confirmation } from "../../../parts/forms/confirmation.js";
 
 /** Creates a sign-in link for a hall screen. The link cannot be shown again later. */
 export function HallScreenDialog(props: {

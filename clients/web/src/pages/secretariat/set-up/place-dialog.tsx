@@ -1,12 +1,12 @@
 import { Link } from "wouter";
 import { StructureAgendaDocument } from "../../../api/generated/structure.js";
 import { locale, t } from "../../../messages/messages.js";
-import { enumLabel } from "../../../parts/action.js";
-import { isBetweenSplits, stateLabelOf } from "../../../parts/round-table-state.js";
+import { enumLabel } from "../../../parts/forms/action.js";
+import { isBetweenSplits, stateLabelOf } from "../../../parts/round-table/round-table-state.js";
 import { useTimes } from "../../../parts/app-context.js";
-import type { Closable } from "../../../parts/form-dialog.js";
-import { Loading } from "../../../parts/loading.js";
-import { usePolledQuery } from "../../../parts/use-polled-query.js";
+import type { Closable } from "../../../parts/forms/form-dialog.js";
+import { Loading } from "../../../parts/frame/loading.js";
+import { usePolledQuery } from "../../../parts/requests/use-polled-query.js";
 import { AppointmentsDialog } from "../parts/appointments-dialog.js";
 import { DialogButton, ViewDialog } from "./dialog-button.js";
 import { HallScreenDialog } from "./hall-screen-dialog.js";

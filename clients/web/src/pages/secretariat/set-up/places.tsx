@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { t } from "../../../messages/messages.js";
-import { stateLabelOf } from "../../../parts/round-table-state.js";
+import { stateLabelOf } from "../../../parts/round-table/round-table-state.js";
 import { Icon } from "../../../parts/icon.js";
 import { DialogButton } from "./dialog-button.js";
 import { PlaceDialog } from "./place-dialog.js";

@@ -9,7 +9,7 @@ import { ChangeDialog } from "../../../features/structure/change-dialog.js";
 import { TextField } from "../../../features/structure/field.js";
 import type { SendChange } from "../../../features/structure/use-change.js";
 import { LOCALES, t } from "../../../messages/messages.js";
-import type { Closable } from "../../../parts/form-dialog.js";
+import type { Closable } from "../../../parts/forms/form-dialog.js";
 import { useSendValues } from "./use-send-values.js";
 import { changedValues, nameOfRegion, type Region, useStructure } from "./structure.js";
 import { toInput, TranslationFields, type Translations } from "./translations.js";

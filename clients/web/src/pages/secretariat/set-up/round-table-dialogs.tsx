@@ -9,9 +9,9 @@ import { ChangeDialog } from "../../../features/structure/change-dialog.js";
 import { type Option, SelectField, TextField } from "../../../features/structure/field.js";
 import type { SendChange } from "../../../features/structure/use-change.js";
 import { t } from "../../../messages/messages.js";
-import { enumLabel } from "../../../parts/action.js";
-import type { Closable } from "../../../parts/form-dialog.js";
-import { useDraft } from "../../../parts/use-draft.js";
+import { enumLabel } from "../../../parts/forms/action.js";
+import type { Closable } from "../../../parts/forms/form-dialog.js";
+import { useDraft } from "../../../parts/forms/use-draft.js";
 import { useSendValues } from "./use-send-values.js";
 import { SeatChoice } from "./seat-choice.js";
 import {

@@ -6,8 +6,8 @@ import type { Effect } from "../../../features/structure/effects.js";
 import { FieldGroup, type Option, RangeField, SelectField, Tick } from "../../../features/structure/field.js";
 import type { SendChange } from "../../../features/structure/use-change.js";
 import { locale, t } from "../../../messages/messages.js";
-import { enumLabel } from "../../../parts/action.js";
-import type { Closable } from "../../../parts/form-dialog.js";
+import { enumLabel } from "../../../parts/forms/action.js";
+import type { Closable } from "../../../parts/forms/form-dialog.js";
 import { useSendValues } from "./use-send-values.js";
 import {
   BODY_KEYS,

@@ -8,7 +8,7 @@ import type {
 import type { Effect } from "../../../features/structure/effects.js";
 import { list } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
-import { enumLabel } from "../../../parts/action.js";
+import { enumLabel } from "../../../parts/forms/action.js";
 import { majorityLabel } from "../../../parts/ballot/majority-label.js";
 import { changedValues, type SetUpConference } from "./structure.js";
 

@@ -1,6 +1,6 @@
 import { list } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
-import { enumLabel } from "../../../parts/action.js";
+import { enumLabel } from "../../../parts/forms/action.js";
 import { Icon } from "../../../parts/icon.js";
 import { DialogButton } from "./dialog-button.js";
 import { RulesDialog } from "./rules-dialog.js";

@@ -3,9 +3,9 @@ import { StructureChangeSeatsDocument } from "../../../api/generated/chair-struc
 import { ChangeDialog } from "../../../features/structure/change-dialog.js";
 import type { SendChange } from "../../../features/structure/use-change.js";
 import { locale, t } from "../../../messages/messages.js";
-import type { Closable } from "../../../parts/form-dialog.js";
+import type { Closable } from "../../../parts/forms/form-dialog.js";
 import { nameOf } from "../../../parts/names.js";
-import { useSend } from "../../../parts/use-send.js";
+import { useSend } from "../../../parts/forms/use-send.js";
 import { DialogButton, ViewDialog } from "./dialog-button.js";
 import { SeatChoice } from "./seat-choice.js";
 import { type Delegation, maySit, type RoundTable, shortNameOf, useStructure } from "./structure.js";

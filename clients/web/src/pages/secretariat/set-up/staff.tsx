@@ -1,7 +1,7 @@
 import { list } from "../../../messages/formats.js";
 import { type Key, t } from "../../../messages/messages.js";
-import { enumLabel } from "../../../parts/action.js";
-import type { Closable } from "../../../parts/form-dialog.js";
+import { enumLabel } from "../../../parts/forms/action.js";
+import type { Closable } from "../../../parts/forms/form-dialog.js";
 import { Icon } from "../../../parts/icon.js";
 import { AddStaffDialog } from "./add-staff-dialog.js";
 import { DialogButton, ViewDialog } from "./dialog-button.js";

@@ -2,7 +2,7 @@ import { useState } from "react";
 import type { Locale, TranslationInput } from "../../../api/generated/types.js";
 import { FieldGroup, TextField } from "../../../features/structure/field.js";
 import { type Language, LOCALES, t } from "../../../messages/messages.js";
-import { enumLabel } from "../../../parts/action.js";
+import { enumLabel } from "../../../parts/forms/action.js";
 import { changedValues, type RoundTable, type SetUpConference } from "./structure.js";
 
 /** Texts by language. An empty one means that readers see the original. */

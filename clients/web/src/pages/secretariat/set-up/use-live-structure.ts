@@ -12,7 +12,7 @@ import { ask, Store } from "../../../live/stores.js";
 import { locale, t } from "../../../messages/messages.js";
 import { useApp } from "../../../parts/app-context.js";
 import { sortByName } from "../../../parts/names.js";
-import { useQuery } from "../../../parts/use-query.js";
+import { useQuery } from "../../../parts/requests/use-query.js";
 import { useStore } from "../../../parts/use-store.js";
 import type { Structure } from "./structure.js";
 

@@ -1,7 +1,7 @@
 import { useCallback } from "react";
 import type { FailedCheckFragment } from "../../../api/generated/types.js";
 import { language } from "../../../messages/messages.js";
-import { type Send, useSend } from "../../../parts/use-send.js";
+import { type Send, useSend } from "../../../parts/forms/use-send.js";
 
 /** Like `useSend()`, for mutations that select `FailedCheck`: a refusal has the server's sentence in the language of the page. */
 export function useSendValues(): Send {

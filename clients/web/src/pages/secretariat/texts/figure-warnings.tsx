@@ -1,7 +1,7 @@
 import { differingFigures } from "../../../../../../common/figures/figures.js";
 import { differingUnits } from "../../../../../../common/figures/units-of-time.js";
 import type { Locale } from "../../../api/generated/types.js";
-import { sentencesAbout } from "../../../parts/differing-figures.js";
+import { sentencesAbout } from "../../../parts/languages/differing-figures.js";
 import { labelOf } from "./translation-row.js";
 import type { Row, Text } from "./translation.js";
 

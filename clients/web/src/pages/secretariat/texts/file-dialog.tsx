@@ -1,8 +1,8 @@
 import { TextsFileTranslationDocument } from "../../../api/generated/texts.js";
 import type { Locale } from "../../../api/generated/types.js";
 import { t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
-import { Dialog, useDialogs } from "../../../parts/dialog.js";
+import { useAction } from "../../../parts/forms/action.js";
+import { Dialog, useDialogs } from "../../../parts/forms/dialog.js";
 import { Problem } from "../../../parts/problem.js";
 import { FigureWarnings } from "./figure-warnings.js";
 import { isVotable } from "./text-state.js";

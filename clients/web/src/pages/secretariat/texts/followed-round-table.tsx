@@ -4,9 +4,9 @@ import type { TextsRoundTableQuery } from "../../../api/generated/types.js";
 import type { RoundTableEvent } from "../../../live/event-subjects.js";
 import { locale } from "../../../messages/messages.js";
 import { FeedProvider, useFeed, useFeedState } from "../../../parts/app-context.js";
-import { useQuery } from "../../../parts/use-query.js";
-import { useRoundTableFeed } from "../../../parts/use-round-table-feed.js";
-import { Loading } from "../../../parts/loading.js";
+import { useQuery } from "../../../parts/requests/use-query.js";
+import { useRoundTableFeed } from "../../../parts/requests/use-round-table-feed.js";
+import { Loading } from "../../../parts/frame/loading.js";
 
 export type RoundTable = NonNullable<TextsRoundTableQuery["roundTable"]>;
 

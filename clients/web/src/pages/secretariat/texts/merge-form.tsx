@@ -4,12 +4,12 @@ import { TextsMergeDocument } from "../../../api/generated/twins.js";
 import type { Locale } from "../../../api/generated/types.js";
 import { list } from "../../../messages/formats.js";
 import { locale, t } from "../../../messages/messages.js";
-import { enumLabel, useAction } from "../../../parts/action.js";
-import { Dialog, useDialogs } from "../../../parts/dialog.js";
-import { ItemChoice } from "../../../parts/item-choice.js";
-import { LimitedInput } from "../../../parts/limited-field.js";
+import { enumLabel, useAction } from "../../../parts/forms/action.js";
+import { Dialog, useDialogs } from "../../../parts/forms/dialog.js";
+import { ItemChoice } from "../../../parts/round-table/item-choice.js";
+import { LimitedInput } from "../../../parts/forms/limited-field.js";
 import { Problem } from "../../../parts/problem.js";
-import { useDraft } from "../../../parts/use-draft.js";
+import { useDraft } from "../../../parts/forms/use-draft.js";
 import type { Conference } from "../parts/types.js";
 import {
   type Choices,

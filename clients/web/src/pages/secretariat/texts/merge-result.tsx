@@ -1,10 +1,10 @@
 import { TextsNumberingDocument } from "../../../api/generated/twins.js";
 import type { Locale } from "../../../api/generated/types.js";
 import { t } from "../../../messages/messages.js";
-import { Loading } from "../../../parts/loading.js";
-import { MoveButtons } from "../../../parts/move-buttons.js";
+import { Loading } from "../../../parts/frame/loading.js";
+import { MoveButtons } from "../../../parts/forms/move-buttons.js";
 import { ParagraphLine } from "../../../parts/text/paragraph-line.js";
-import { useQuery } from "../../../parts/use-query.js";
+import { useQuery } from "../../../parts/requests/use-query.js";
 import { MAX_PARAGRAPHS, type MergedParagraph, siblingsOf, swap } from "../../../features/twins/merge.js";
 
 interface MergeResultProps {

@@ -2,11 +2,11 @@ import { ConclusionsPublishDocument, ConclusionsUndecidedDocument } from "../../
 import type { Locale } from "../../../api/generated/types.js";
 import { list } from "../../../messages/formats.js";
 import { locale, t } from "../../../messages/messages.js";
-import { enumLabel, useAction } from "../../../parts/action.js";
-import { Dialog } from "../../../parts/dialog.js";
-import { Loading } from "../../../parts/loading.js";
+import { enumLabel, useAction } from "../../../parts/forms/action.js";
+import { Dialog } from "../../../parts/forms/dialog.js";
+import { Loading } from "../../../parts/frame/loading.js";
 import { Problem } from "../../../parts/problem.js";
-import { useQuery } from "../../../parts/use-query.js";
+import { useQuery } from "../../../parts/requests/use-query.js";
 
 interface PublishDialogProps {
   readonly conferenceId: string;

@@ -1,11 +1,11 @@
 import { TextsFileTranslationDocument } from "../../../api/generated/texts.js";
 import type { Locale } from "../../../api/generated/types.js";
 import { t } from "../../../messages/messages.js";
-import { enumLabel, useAction } from "../../../parts/action.js";
-import { useDialogs } from "../../../parts/dialog.js";
-import { type Closable, FormDialog } from "../../../parts/form-dialog.js";
-import { LimitedTextarea } from "../../../parts/limited-field.js";
-import { useDraft } from "../../../parts/use-draft.js";
+import { enumLabel, useAction } from "../../../parts/forms/action.js";
+import { useDialogs } from "../../../parts/forms/dialog.js";
+import { type Closable, FormDialog } from "../../../parts/forms/form-dialog.js";
+import { LimitedTextarea } from "../../../parts/forms/limited-field.js";
+import { useDraft } from "../../../parts/forms/use-draft.js";
 import { FileDialog } from "./file-dialog.js";
 import { isVotable } from "./text-state.js";
 import { labelOf } from "./translation-row.js";

@@ -1,9 +1,9 @@
 import { useEffect, useId, useRef } from "react";
 import type { Locale } from "../../../api/generated/types.js";
 import { language, t } from "../../../messages/messages.js";
-import { enumLabel } from "../../../parts/action.js";
+import { enumLabel } from "../../../parts/forms/action.js";
 import { Icon } from "../../../parts/icon.js";
-import { LimitedTextarea } from "../../../parts/limited-field.js";
+import { LimitedTextarea } from "../../../parts/forms/limited-field.js";
 import { Pieces } from "../../../parts/text/pieces.js";
 import { OtherTranslation } from "./other-translation.js";
 import { directionOf, type Row, TITLE } from "./translation.js";

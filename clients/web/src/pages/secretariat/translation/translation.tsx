@@ -5,11 +5,11 @@ import {
   SecretariatTranslationDocument,
 } from "../../../api/generated/translation-desk.js";
 import { locale, t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
-import { Confirmation } from "../../../parts/confirmation.js";
-import { Loading } from "../../../parts/loading.js";
+import { useAction } from "../../../parts/forms/action.js";
+import { Confirmation } from "../../../parts/forms/confirmation.js";
+import { Loading } from "../../../parts/frame/loading.js";
 import { Problem } from "../../../parts/problem.js";
-import { usePolledQuery } from "../../../parts/use-polled-query.js";
+import { usePolledQuery } from "../../../parts/requests/use-polled-query.js";
 import { type Conference, Translators } from "./translators.js";
 
 /** The state of the engine has no events. */

@@ -7,10 +7,10 @@ import {
 } from "../../../api/generated/translation-desk.js";
 import type { SecretariatTranslationQuery } from "../../../api/generated/types.js";
 import { t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/action.js";
-import { LimitedInput } from "../../../parts/limited-field.js";
+import { useAction } from "../../../parts/forms/action.js";
+import { LimitedInput } from "../../../parts/forms/limited-field.js";
 import { Problem } from "../../../parts/problem.js";
-import { useSend } from "../../../parts/use-send.js";
+import { useSend } from "../../../parts/forms/use-send.js";
 
 export type Conference = NonNullable<SecretariatTranslationQuery["conference"]>;
 type Person = NonNullable<Conference["staff"]>[number];

@@ -2,11 +2,11 @@ import { useEffect, useState } from "react";
 import type { SecretariatDeliveriesQuery } from "../../../api/generated/types.js";
 import { SecretariatDeliveriesDocument, SecretariatRedeliverWebhookDocument } from "../../../api/generated/webhooks.js";
 import { t } from "../../../messages/messages.js";
-import { enumLabel, useAction } from "../../../parts/action.js";
+import { enumLabel, useAction } from "../../../parts/forms/action.js";
 import { useTimes } from "../../../parts/app-context.js";
-import { Loading } from "../../../parts/loading.js";
+import { Loading } from "../../../parts/frame/loading.js";
 import { Problem } from "../../../parts/problem.js";
-import { useQuery } from "../../../parts/use-query.js";
+import { useQuery } from "../../../parts/requests/use-query.js";
 
 type Conference = NonNullable<SecretariatDeliveriesQuery["conference"]>;
 type Delivery = NonNullable<Conference["webhooks"]>[number]["deliveries"]["nodes"][number];

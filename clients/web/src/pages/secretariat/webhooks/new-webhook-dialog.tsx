@@ -2,9 +2,9 @@ import { type FormEvent, useId, useRef, useState } from "react";
 import type { WebhookEventType } from "../../../api/generated/types.js";
 import { SecretariatCreateWebhookDocument } from "../../../api/generated/webhooks.js";
 import { t } from "../../../messages/messages.js";
-import { enumLabel, useAction } from "../../../parts/action.js";
-import { CopyButton } from "../../../parts/copy-button.js";
-import { Dialog } from "../../../parts/dialog.js";
+import { enumLabel, useAction } from "../../../parts/forms/action.js";
+import { CopyButton } from "../../../parts/forms/copy-button.js";
+import { Dialog } from "../../../parts/forms/dialog.js";
 import { Problem } from "../../../parts/problem.js";
 import { EVENT_GROUPS } from "./event-groups.js";
 
