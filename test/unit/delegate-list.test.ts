@@ -1,4 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
+import { readCsv } from "../../src/domain/accreditation/delegate-list/csv.rules.js";
 import {
   type ListAnswers,
   readDelegateList,
@@ -209,12 +210,25 @@ describe("a file with a list of delegates", () => {
     ['",Eve,Adviser', '",Urs,Adviser'],
     ['ZM,",Adviser', 'KE,",Head'],
     ['"ZM,Eve,Adviser', 'KE,Urs,Adviser"'],
+    ['ZM,Eve,"', 'KE,Urs,",Adviser'],
   ])("is refused with the line of a stray quote: %s, %s", (...lines) => {
     expect(refusalOf(["Country,Name,Function", "", "KE,Bo,Adviser", ...lines])).toMatchObject({
       character: "U+0022",
       line: 4,
       message: expect.stringMatching(/^In line 4, a cell begins with a quotation mark/),
     });
+  });
+
+  it("says what to do if a cell with several lines looks like another person", () => {
+    const lines = ["Country,Name,Function", 'KE,Bo,"Arrives late', 'needs: visa, hotel, car"'];
+    expect(refusalOf(lines)).toMatchObject({ line: 2, message: expect.stringContaining("If it really is one cell") });
+  });
+
+  it("sees a quote after a space at the start of a line", () => {
+    expect(readCsv(' "Name",Country\n "Doe, John",France').map(({ cells }) => cells)).toEqual([
+      ["Name", "Country"],
+      ["Doe, John", "France"],
+    ]);
   });
 
   it("is refused with the place of U+0000, and the way to save it", () => {

@@ -8,8 +8,14 @@ const SEPARATORS = [",", ";", "\t", "|"];
 /** How many characters are read with each separator to find the right one. */
 const SAMPLE_LENGTH = 20_000;
 
+const NOT_CLOSED =
+  'a cell begins with a quotation mark (") but does not end with one. Remove the mark, or save the list as .xlsx.';
+const JOINS_LINES =
+  'a cell begins with a quotation mark (") and goes on in the next line, which looks like another person. Write out a ditto mark. If it really is one cell, save the list as .xlsx.';
+
 interface CsvRow extends TableRow {
-  readonly hasStrayQuote: boolean;
+  /** What is wrong with its quotes, and what to do; null if nothing is. */
+  readonly fault: string | null;
 }
 
 /**
@@ -23,10 +29,9 @@ export function readCsv(file: string): TableRow[] {
   const [, named, text] = /^\uFEFF*(?:"?sep=([,;\t|])"?[^\n]*\n)?([^]*)$/i.exec(file.replace(/\r\n?/g, "\n"))!;
   const separator = named ?? separatorOf(text!.replace(/^[\s,;|]*\n/, "").slice(0, SAMPLE_LENGTH));
   const rows = readRows(text!, separator, MOST_LINES + 1);
-  const line = rows.find((row) => row.hasStrayQuote)?.number;
-  if (line === undefined) return rows;
-  const message = `In line ${line}, a cell begins with a quotation mark (") but does not end with one. Remove the mark, or save the list as .xlsx.`;
-  throw new CsvRefused(message, { character: "U+0022", line });
+  const wrong = rows.find((row) => row.fault !== null);
+  if (!wrong) return rows;
+  throw new CsvRefused(`In line ${wrong.number}, ${wrong.fault}`, { character: "U+0022", line: wrong.number });
 }
 
 /** It is no domain error, because the process that reads workbooks loads this file, and should not load GraphQL. */
@@ -57,16 +62,17 @@ function readRows(text: string, separator: string, most: number): CsvRow[] {
   const rows: CsvRow[] = [];
   let number = 0;
   // People type a space after the separator, but the library sees a quote only at the very start of a cell.
-  const tight = text.replace(new RegExp(`(?<=[${separator}]) +(?="[^"]|""(?:[${separator}\n]|$))`, "g"), "");
+  const tight = text.replace(new RegExp(`(?<=^|[${separator}\n]) +(?="[^"]|""(?:[${separator}\n]|$))`, "g"), "");
   Papa.parse<string[]>(tight, {
     delimiter: separator,
     newline: "\n",
     step({ data, errors }, parser) {
       number += 1;
       const width = data.length > 1 ? data.length : (rows.at(-1)?.cells.length ?? 1);
-      const hasStrayQuote = errors.length > 0 || data.some((cell, index) => hasLine(cell, index, width, separator));
+      const joinsLines = data.some((cell, index) => hasLine(cell, index, width, separator));
+      const fault = errors.length > 0 ? NOT_CLOSED : joinsLines ? JOINS_LINES : null;
       const cells = data.map((cell) => cell.trim());
-      if (hasStrayQuote || cells.some(Boolean)) rows.push({ number, cells, hasStrayQuote });
+      if (fault || cells.some(Boolean)) rows.push({ number, cells, fault });
       if (rows.length === most) parser.abort();
     },
   });
@@ -80,5 +86,7 @@ function readRows(text: string, separator: string, most: number): CsvRow[] {
 function hasLine(cell: string, index: number, width: number, separator: string): boolean {
   const end = cell.indexOf("\n");
   if (end < 0 || width === 1) return false;
+  // A ditto mark is all that its cell has, however many cells its line leaves out.
+  if (cell.includes(separator) && [separator, "\n"].includes(/^ *([^])/.exec(cell)![1]!)) return true;
   return cell.split(separator).length >= width && cell.slice(end).split(separator).length > index;
 }
