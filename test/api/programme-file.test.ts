@@ -163,3 +163,8 @@ it("the programme of a conference is a file also if all its speakers exceed the 
   );
   expect((await wordsOf(secretariat, id)).match(/Expert \d/g)).toHaveLength(10_000);
 });
+
+it("takes no name with a second dot for a file, because many dots would be slow to match", async () => {
+  const statusOf = async (name) => (await fetch(new URL(`/files/programme/1/${name}`, server.url))).status;
+  expect([await statusOf("en.docx"), await statusOf("en..docx"), await statusOf("en.a.docx")]).toEqual([401, 404, 404]);
+});

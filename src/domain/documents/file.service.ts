@@ -72,7 +72,8 @@ export class FileService {
 
   readonly route: HttpRoute = {
     method: "GET",
-    path: "/files/:kind/:id/:language.:format",
+    // If both names could have dots, matching a long path would take quadratic time.
+    path: "/files/:kind/:id/:language([^\\/.]+).:format([^\\/.]+)",
     access: "token",
     parallelRequests: 200,
     handle: (request, response) => this.download(request, response),
