@@ -182,7 +182,7 @@ interface WithLocks {
   readonly navigator: { readonly locks: { request<T>(name: string, work: () => Promise<T>): Promise<T> } };
 }
 
-/** Node.js 20 has no locks. Browsers have none over plain HTTP, and refuse them if storage is blocked. */
+/** Browsers have no locks over plain HTTP, and refuse them if storage is blocked. */
 async function withLock<T>(name: string, work: () => Promise<T>): Promise<T> {
   let started: Promise<T> | undefined;
   try {

@@ -29,9 +29,7 @@ interface FollowedStream {
 
 type StreamEntry = [id: string, fields: string[]];
 
-/**
- * Raise the number when the type `LiveEvent` changes. Nodes of different versions then exchange events only by polling.
- */
+/** Raise the number when the type `LiveEvent` changes, because Redis keeps its entries through an upgrade. */
 export const PREFIX = "rotunda:live:4";
 const KEPT_ENTRIES = 1_000;
 const KEPT_SECONDS = 3_600;

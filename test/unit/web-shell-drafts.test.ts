@@ -159,10 +159,9 @@ describe("drafts", () => {
     expect(drafts.names()).toBe("comment 2");
   });
 
-  it("of earlier versions and damaged ones are removed", () => {
-    browser.entries.set("rotunda.drafts.amina", "{}").set("rotunda.draft.amina.comment 1", "{not json");
-    const own = new Map([["rotunda.drafts", '{"owner":"amina"}']]);
-    browser.openTab(own);
-    expect([browser.entries.size, own.size]).toEqual([0, 0]);
+  it("are removed if they are damaged", () => {
+    browser.entries.set("rotunda.draft.amina.comment 1", "{not json");
+    browser.openTab();
+    expect(browser.entries.size).toBe(0);
   });
 });

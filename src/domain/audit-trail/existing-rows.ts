@@ -26,7 +26,7 @@ interface AuditTrailTable extends AuditedTable {
   readonly condition: string;
   /** Whether a later mutation may replace a row. */
   readonly isReplaced?: boolean;
-  /** The column that an erasure may change. The verifiers of earlier releases still need one hash for all rows. */
+  /** The column that an erasure may change. The first entry of a trail also has one hash for all rows. */
   readonly erasable?: string;
 }
 

@@ -18,8 +18,6 @@ interface Entry extends Draft {
 const OWNER_KEY = "rotunda.draft-owner";
 /** Begins the key of each stored draft: after it come the owner and the name of the draft. */
 const PREFIX = "rotunda.draft.";
-/** Earlier versions of the web app stored all drafts of a person together, under keys that begin with this. */
-const OLD_PREFIX = "rotunda.drafts";
 /** The server keeps an idempotency key for 8 days, which must cover this and the 12 hours of a sign-in. */
 const WEEK = 7 * 24 * 60 * 60 * 1000;
 
@@ -37,8 +35,6 @@ export class Drafts {
     private readonly tab: Storage,
     private readonly lasting: Storage,
   ) {
-    for (const storage of [tab, lasting])
-      for (const key of keysIn(storage)) if (key.startsWith(OLD_PREFIX)) storage.removeItem(key);
     this.owner = tab.getItem(OWNER_KEY);
     this.drafts = this.read();
     globalThis.addEventListener?.("storage", ({ key, newValue }) => this.followOtherTab(key, newValue));

@@ -26,12 +26,14 @@ import { requireNoAmendmentUnderVote } from "../../recommendation/amendments/pro
 export type MotionRequest = {
   readonly kind: MotionKind;
   readonly paragraphIds: readonly string[];
-  /** Never null, so that a request without a mover matches an idempotency key that 0.3.0 stored. */
-  readonly movedById?: string;
+  readonly movedById: string | null;
 };
 
 /** Throws `InvalidInput` if the paragraphs do not fit the kind of motion. */
-export function requireMotion(kind: MotionKind, given: readonly string[] | null | undefined): MotionRequest {
+export function requireMotion(
+  kind: MotionKind,
+  given: readonly string[] | null | undefined,
+): Omit<MotionRequest, "movedById"> {
   const paragraphIds = (given ?? []).map((id) => id.toLowerCase());
   if (kind === MotionKind.NO_ACTION && paragraphIds.length > 0)
     refuseInput("VALUES_CONFLICT", "paragraphIds", "paragraphIds is allowed only for a SEPARATE_VOTE.");
@@ -65,7 +67,7 @@ export async function motionAsSubject(
     motionId: uuidv7(),
     motionKind: kind,
     motionParagraphIds: paragraphIds,
-    movedById: movedById ?? null,
+    movedById,
     versionNumber: version.number,
     versionHash: version.hash,
     warnings: [],

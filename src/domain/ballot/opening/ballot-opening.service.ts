@@ -30,8 +30,10 @@ export class BallotOpeningService {
     viewer: Viewer,
     { kind, paragraphIds, movedById, ...input }: OpenMotionInput,
   ): Promise<{ motion: Motion; warnings: readonly string[] }> {
-    const mover = movedById == null ? {} : { movedById: requireId(movedById) };
-    const request = { ...requireMotion(kind, paragraphIds), ...mover };
+    const request = {
+      ...requireMotion(kind, paragraphIds),
+      movedById: movedById == null ? null : requireId(movedById),
+    };
     return this.transactions.run(viewer, async (tx) => {
       const { ballot, warnings } = await this.openOn(tx, viewer, input, request);
       return { motion: new Motion(ballot), warnings };
