@@ -172,7 +172,7 @@ describe("a node that starts", () => {
       ).length > 0;
     await eventually(isActive("pg_advisory_lock"), 30_000, "the lock");
     const node = await start(postgres.url);
-    await eventually(isActive("pg_try_advisory_lock"), 60_000, "the migration");
+    await eventually(isActive("WHERE pg_try_advisory_lock"), 60_000, "the migration");
     return node;
   }
 

@@ -4,6 +4,7 @@ import { createTopic, openBreakout, openRanking } from "../support/breakout.js";
 import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { amendmentOf, delegationIdOf, replaceWords } from "../support/drafting.js";
+import { eventually } from "../support/eventually.js";
 import { LOG_STATEMENTS } from "../support/log-statements.mjs";
 import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { expectSuccess } from "../support/presentation.js";
@@ -202,6 +203,17 @@ describe("a batch of postIdea", () => {
       client.mutate("postIdea", { breakoutId, kind: "CHALLENGE", locale: "EN", body, ...more }, "idea { id body }");
   const together = (...requests: Send[]) => behind(post(observer, "Refused"), requests);
   const bodiesOf = (results) => results.map(({ idea, reason }) => reason ?? idea.body);
+  /** Sends `second` while the idea of `first` has claimed its key, and is not stored yet. */
+  const withSameKey = async (first: Send, second: Send) => {
+    const sent = [];
+    await withLock(server, "LOCK idea IN SHARE MODE", [], async (waits) => {
+      const [pid] = await waits(sent.push(first()));
+      sent.push(second());
+      const blocked = "SELECT FROM pg_stat_activity WHERE $1 = ANY (pg_blocking_pids(pid))";
+      await eventually(async () => (await server.sql(blocked, [pid])).length > 0, 10_000, "the wait for the key");
+    });
+    return Promise.all(sent);
+  };
 
   it("takes as many statements for ten as for two", async () => {
     const statementsOf = async (clients: Client[]) => {
@@ -243,21 +255,17 @@ describe("a batch of postIdea", () => {
     expect(bodiesOf(results)).toEqual(["NAMES_SETTING_CHANGED", "Second", "Second", "IDEMPOTENCY_CONFLICT", "Fourth"]);
     expect(results[2]).toEqual(results[1]);
     const twice = [zambia, otherNode.client(zambia.token)].map((one) => post(one, "Fifth", { idempotencyKey: "b" }));
-    const [here, there] = await inTurnAtRoundTable(server, africa.id, twice);
+    const [here, there] = await withSameKey(twice[0], twice[1]);
     expect([here.idea.body, there]).toEqual(["Fifth", here]);
   });
 
-  it("refuses an idea whose key another mutation takes while it waits", async () => {
-    await post(zambia, "Counted")();
-    let sent: Promise<unknown>;
-    await withLock(server, "SELECT FROM rate_counter FOR UPDATE", [], async (waits) => {
-      sent = post(zambia, "Late", { idempotencyKey: "c" })();
-      await waits();
-      const comment = { recommendationId: africa.recommendationId, body: "Agreed.", idempotencyKey: "c" };
-      await expectSuccess(zambia.mutate("postComment", comment));
-    });
-    expect(await sent).toMatchObject({ reason: "IDEMPOTENCY_CONFLICT" });
-    expect(await server.sql("SELECT FROM idea_wording WHERE body = 'Late'")).toEqual([]);
+  it("refuses another mutation with the key of an idea that still waits", async () => {
+    const comment = { recommendationId: africa.recommendationId, body: "Late", idempotencyKey: "c" };
+    const results = await withSameKey(post(zambia, "Early", { idempotencyKey: "c" }), () =>
+      zambia.mutate("postComment", comment),
+    );
+    expect(bodiesOf(results)).toEqual(["Early", "IDEMPOTENCY_CONFLICT"]);
+    expect(await server.sql("SELECT FROM comment WHERE body = 'Late'")).toEqual([]);
   });
 
   it("refuses only what is above a quota or the rate", async () => {
