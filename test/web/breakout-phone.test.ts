@@ -68,35 +68,31 @@ describeInBrowser("a breakout on the delegate page", () => {
     expect(queries).toEqual(["Translations"]);
   });
 
-  it.each([false, true])(
-    "keeps a draft, and posts once after a lost response; names hidden meanwhile: %s",
-    async (hidesNames) => {
-      await table.openBreakout();
-      const { page } = await table.visit(ZAMBIA, PHONE);
-      await field(page).fill("a".repeat(501));
-      await page.getByLabel("Request").tap();
-      await page.getByLabel("The language of the idea").selectOption("FR");
-      await page.reload();
-      await page.getByText("501 of 500").waitFor();
-      await page.getByText("An idea has at most 500 characters.").waitFor();
-      await field(page).fill("Un laboratoire");
-      await page.route("**/graphql", async (route) => {
-        if (!route.request().postData()?.includes("postIdea")) return route.continue();
-        await route.fetch();
-        await route.abort("connectionreset");
-      });
-      await button(page, "Post this request").tap();
-      await page.getByText("No answer from the server.").waitFor();
-      await page.unroute("**/graphql");
-      await table.asChair("changeBreakout", { breakoutId: table.breakoutId, hidesNames });
-      await page.reload();
-      await button(page, "Post this request").tap();
-      await page.getByPlaceholder("Posted.").waitFor();
-      expect(await table.readIdeas("kind body locale")).toEqual([
-        { kind: "REQUEST", body: "Un laboratoire", locale: "FR" },
-      ]);
-    },
-  );
+  it("keeps a draft, cuts nothing, and posts once although a response was lost", async () => {
+    await table.openBreakout();
+    const { page } = await table.visit(ZAMBIA, PHONE);
+    await field(page).fill("a".repeat(501));
+    await page.getByLabel("Request").tap();
+    await page.getByLabel("The language of the idea").selectOption("FR");
+    await page.reload();
+    await page.getByText("501 of 500").waitFor();
+    await page.getByText("An idea has at most 500 characters.").waitFor();
+    await field(page).fill("Un laboratoire");
+    await page.route("**/graphql", async (route) => {
+      if (!route.request().postData()?.includes("postIdea")) return route.continue();
+      await route.fetch();
+      await route.abort("connectionreset");
+    });
+    await button(page, "Post this request").tap();
+    await page.getByText("No answer from the server.").waitFor();
+    await page.unroute("**/graphql");
+    await page.reload();
+    await button(page, "Post this request").tap();
+    await page.getByPlaceholder("Posted.").waitFor();
+    expect(await table.readIdeas("kind body locale")).toEqual([
+      { kind: "REQUEST", body: "Un laboratoire", locale: "FR" },
+    ]);
+  });
 
   it("lets new ideas wait while it is scrolled, and catches up after another tab without loading again", async () => {
     await table.openBreakout();

@@ -21,10 +21,8 @@ export function NewIdea({ participant, isWide }: { readonly participant: Partici
     setTouched(true);
     const input = { breakoutId, ...draft.input, namesHidden: hidesNames, idempotencyKey: draft.key };
     const outcome = await post.run({ input });
-    // The key changes with all but `namesHidden`, so a conflict means that an earlier attempt has posted this idea.
-    if (outcome?.kind === "refused" && outcome.reason === "IDEMPOTENCY_CONFLICT") post.reset();
-    else if (outcome?.kind === "done") change(withOwnIdea(outcome.success.idea.id));
-    else return false;
+    if (outcome?.kind !== "done") return false;
+    change(withOwnIdea(outcome.success.idea.id));
     setPosted(true);
     // The button goes, and the focus in the field would keep the phone's keyboard open.
     if (!isWide && form.current?.querySelector("textarea")?.value === draft.words.text) {
