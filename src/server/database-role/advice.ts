@@ -8,7 +8,7 @@ export const remedy = (role: string): string => `Run ${grantCommand(role)} with 
 
 /** The grant also updates the tables, so a backup that is due comes first. */
 export const remedyAfterBackup = (role: string): string =>
-  `Stop all nodes. With the owner's DATABASE_URL, make a backup, then run ${grantCommand(role)}.`;
+  `With the owner's DATABASE_URL, make a backup, then run ${grantCommand(role)}.`;
 
 export const WRONG_OWNER = "If the database has the wrong owner, create it again with `createdb --owner`.";
 

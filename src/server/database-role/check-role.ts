@@ -37,7 +37,7 @@ export async function requireCurrentTables(client: ClientBase): Promise<void> {
   if (isNewer) throw new NewerTables();
   if (pending.length > 0)
     throw new RightsMissing(
-      `The tables must be updated for this version (${listOf(pending)}), which only their owner, ${owner}, can do. ${remedyAfterBackup(name)}`,
+      `The tables must be updated for this version (${listOf(pending)}), which only their owner, ${owner}, can do. Stop all nodes. ${remedyAfterBackup(name)}`,
     );
 }
 
