@@ -63,7 +63,9 @@ it.each([
       if (walk.random.maybe(0.02))
         [chosen, walk.draftId] = [walk.random.pick<any>(page.roundTable.agendaItems).id, null];
     }
-    expect((await walk.repeater?.repeatAll()) ?? []).toEqual([]);
+    // A draft that has been proposed no longer exists, so a late repeat cannot return it.
+    const refused = (await walk.repeater?.repeatAll()) ?? [];
+    expect(refused.filter((refusal) => refusal !== "createPrivateDraft: NOT_FOUND")).toEqual([]);
     // Another seed need not reach them.
     if (!process.env.TEST_SEED) expect(missing()).toEqual([]);
   },
