@@ -130,6 +130,22 @@ describeInBrowser("open pages while the structure changes", () => {
     await list.close();
   });
 
+  it("lists a person who is added to a delegation, gets other roles and leaves", async () => {
+    const list = await open(secretariatCode, `/conference/${conferenceId}/badges`);
+    await expectText(list.locator("main"), "Head of TZ");
+    const row = list.getByRole("listitem").filter({ hasText: "Neema Juma" });
+    const person = { delegationId: members["TZ"]!.delegationId, name: "Neema Juma", function: "ADVISER" };
+    const { delegate } = await send("addDelegate", person, "delegate { id participation { id } }");
+    await expectText(row, "Tanzania · Adviser");
+    await send("changeDelegateFunction", { delegateId: delegate.id, function: "ALTERNATE" });
+    await expectText(row, "Tanzania · Alternate");
+    await send("appointCredentialsOfficer", { participationId: delegate.participation.id });
+    await expectText(row, "Alternate · Credentials officer");
+    await send("withdrawDelegate", { delegateId: delegate.id });
+    await expectCount(row.getByText("Tanzania"), 0);
+    await list.close();
+  });
+
   it("offers the new default majority in the chair's open dialog", async () => {
     await showStep(pages.chair, "Vote");
     await chooseAction(pages.chair, "Vote", "Vote on the text …");

@@ -10,8 +10,9 @@ import { type ReloadOptions, useReloadAfterChanges } from "../../../features/pro
 import { queryServer } from "../../../live/repeated-queries.js";
 import { locale } from "../../../messages/messages.js";
 import { useApp } from "../../../parts/app-context.js";
+import { PEOPLE_KINDS } from "./people-kinds.js";
 
-const KINDS: ReloadOptions["kinds"] = ["ANY_STRUCTURE", "ROUND_TABLE_CHANGED", "PERSON_RENAMED"];
+const KINDS: ReloadOptions["kinds"] = ["ANY_STRUCTURE", "ROUND_TABLE_CHANGED", ...PEOPLE_KINDS];
 
 interface StructureChangesProps {
   readonly conference: NonNullable<ReloadOptions["conference"]>;

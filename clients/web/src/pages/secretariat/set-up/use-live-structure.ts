@@ -14,6 +14,7 @@ import { useApp } from "../../../parts/app-context.js";
 import { sortByName } from "../../../parts/names.js";
 import { useQuery } from "../../../parts/requests/use-query.js";
 import { useStore } from "../../../parts/use-store.js";
+import { PEOPLE_KINDS } from "../parts/people-kinds.js";
 import type { Structure } from "./structure.js";
 
 type Loaded = Pick<Structure, "conference" | "delegations" | "seats">;
@@ -29,14 +30,10 @@ const KINDS: readonly RoundTableEventKind[] = [
   "ANY_SITTING",
   "ANY_DELEGATION",
   "SEATS_CHANGED",
-  "PERSON_RENAMED",
   "PROGRAMME_CHANGED",
-  "ADMISSION_GRANTED",
-  "ADMISSION_ENDED",
-  "CREDENTIALS_OFFICER_APPOINTED",
-  "CREDENTIALS_OFFICER_DISMISSED",
   "DRAFTING_GROUP_FORMED",
   "DRAFTING_GROUP_RETURNED",
+  ...PEOPLE_KINDS,
 ];
 
 /** No event tells that the conference was opened or closed, or that somebody has got a code. In milliseconds. */
