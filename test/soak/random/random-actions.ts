@@ -209,16 +209,16 @@ async function openMotion(
 ): Promise<string> {
   const recommendationId = mostlyLast(knownIds.texts, random);
   const isSeparate = random.maybe(0.7);
-  const { ballot } = await services.opening.openMotion(conductor, {
+  const { motion } = await services.opening.openMotion(conductor, {
     recommendationId,
     kind: isSeparate ? MotionKind.SEPARATE_VOTE : MotionKind.NO_ACTION,
     paragraphIds: isSeparate ? random.sample(await services.paragraphIdsOf(recommendationId)) : null,
     mode: (mode ?? random.pick(["RECORDED", "ROLL_CALL", "CONSENSUS", "SECRET"])) as never,
     tallyVisibility: random.pick([null, "LIVE", "TURNOUT", "HIDDEN"] as never[]),
   });
-  knownIds.ballots.push(ballot.id);
-  knownIds.motions.push(ballot.id);
-  return ballot.id;
+  knownIds.ballots.push(motion.ballot.id);
+  knownIds.motions.push(motion.ballot.id);
+  return motion.ballot.id;
 }
 
 /** Takes a motion from its opening to its declaration. Other actions can come in between. */
