@@ -1,3 +1,4 @@
+import { execFileSync } from "node:child_process";
 import { expect, it } from "@jest/globals";
 import { addDays, dayOf, daysBetween, sameTimeLater } from "../../src/domain/conference/clock-times.rules.js";
 import { isTimeZone } from "../../src/domain/conference/structure.rules.js";
@@ -38,4 +39,15 @@ it("accepts only time zones in which it can calculate", () => {
     "Asia/Calcutta",
     "JST",
   ]);
+});
+
+it("works in a build of Node without Temporal", () => {
+  const script = `
+    import { dayOf, sameTimeLater } from "./src/domain/conference/clock-times.rules.ts";
+    const later = sameTimeLater(new Date("2027-03-27T00:30+01:00"), 2, "Europe/Paris");
+    console.log(typeof Temporal, later.toISOString(), dayOf(later, "Europe/Paris"));`;
+  const options = ["--no-harmony-temporal", "--input-type=module", "--eval", script];
+  expect(execFileSync(process.execPath, options, { encoding: "utf8" })).toBe(
+    "undefined 2027-03-28T22:30:00.000Z 2027-03-29\n",
+  );
 });

@@ -1,3 +1,6 @@
+// Some builds of Node 26, such as that of conda-forge, have no global `Temporal`.
+import { Temporal } from "temporal-polyfill";
+
 /** Returns the date some days later, such as 2019-04-11. */
 export function addDays(date: string, days: number): string {
   return Temporal.PlainDate.from(date).add({ days }).toString();
@@ -23,7 +26,7 @@ export function sameTimeLater(time: Date, days: number, timeZone: string, newZon
 }
 
 function inZone(time: Date, timeZone: string): Temporal.ZonedDateTime {
-  return time.toTemporalInstant().toZonedDateTimeISO(ianaName(timeZone));
+  return Temporal.Instant.fromEpochMilliseconds(time.getTime()).toZonedDateTimeISO(ianaName(timeZone));
 }
 
 /** Creating a format takes far longer than a calculation. */
