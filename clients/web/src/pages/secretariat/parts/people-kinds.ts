@@ -1,6 +1,6 @@
 import type { RoundTableEventKind } from "../../../api/generated/types.js";
 
-/** The events, besides those of the structure, that change who takes part, or under which name and in which role. */
+/** The events that change the list of participants, besides `ANY_STRUCTURE`. Assigning a translator has no such event. */
 export const PEOPLE_KINDS: readonly RoundTableEventKind[] = [
   "DELEGATE_ADDED",
   "DELEGATE_FUNCTION_CHANGED",
