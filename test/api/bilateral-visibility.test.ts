@@ -10,7 +10,8 @@ import { waitForCompleteTrail } from "../support/verified-trail.js";
 import { admitted, people, type Person, signInViewers, type Viewers } from "../support/viewers.js";
 
 describe("a bilateral meeting", () => {
-  const server = useServer();
+  // A test compares all tables. On the shared server, jobs would still change what other files have left there.
+  const server = useServer({});
   let viewers: Viewers;
   /** The sitting in which the delegations meet. */
   let slotId: string;

@@ -25,7 +25,8 @@ function example(number: number, change: (file: any) => void): string {
 const EUROPEAN_UNION = { ref: "eu", organisation: "European Union", delegates: [] };
 
 describe("the preview of a conference file", () => {
-  const server = useServer();
+  // A test compares all tables. On the shared server, jobs would still change what other files have left there.
+  const server = useServer({});
   let admin: Client;
   beforeAll(async () => {
     admin = await server.administrator();

@@ -4,6 +4,7 @@ import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { assertInputObjectType, getNamedType } from "graphql";
 import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
+import { eventually } from "../support/eventually.js";
 import { STEPS } from "../support/live-round-table/every-mutation.js";
 import { Player } from "../support/live-round-table/player.js";
 import { countsArePublished } from "../support/live-round-table/screen.js";
@@ -38,7 +39,7 @@ const NOT_REPEATED: Record<string, object> = {
 };
 
 /** Jobs and sign-ins write these tables. */
-const OWN_LIFE = "^(trail_|live_taken|live_topic|webhook$|mail$|mail_link|sign_in_session|refresh_token|one_time_code)";
+const OWN_LIFE = "^(trail_|live_taken|live_topic|webhook$|sign_in_session|refresh_token|one_time_code)";
 
 /** A repeat of `startRoundTable` signs in again, which the audit trail records. */
 const SIGN_IN_TABLES = ["access_code", "live_event"];
@@ -123,9 +124,10 @@ function repeating(client: Client): Client {
   return client;
 }
 
-/** Returns a text for each table that changes with any write to it. */
+/** Waits for the jobs that a mutation leaves work for, and returns a text for each table that changes with any write to it. */
 async function readWrites(): Promise<Record<string, string>> {
   await countsArePublished(server);
+  await eventually(async () => (await server.sql("SELECT FROM mail WHERE next_attempt_at IS NOT NULL")).length === 0);
   const columns = tables.map(
     (table) => `(SELECT count(*) || ' ' || sum(xmin::text::bigint) FROM "${table}") AS "${table}"`,
   );
