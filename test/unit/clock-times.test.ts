@@ -51,3 +51,13 @@ it("works in a build of Node without Temporal", () => {
     "undefined 2027-03-28T22:30:00.000Z 2027-03-29\n",
   );
 });
+
+it("accepts every time zone that Node lists, and those of fixed offsets", () => {
+  const zones = [...Intl.supportedValuesOf("timeZone"), "UTC", "Etc/GMT+5", "Etc/GMT-14"];
+  expect(zones.filter((zone) => !isTimeZone(zone))).toEqual([]);
+});
+
+it("refuses a time zone with a letter outside of ASCII, also after the right name was used", () => {
+  const withKelvinSign = "Asia/To\u212Ayo";
+  expect(["Asia/Tokyo", withKelvinSign].filter(isTimeZone)).toEqual(["Asia/Tokyo"]);
+});

@@ -36,7 +36,7 @@ export const ROUND_TABLE_CODE: CodeFormat = { pattern: /^[A-Z]{2,6}$/, shape: FO
 
 export function isTimeZone(value: string): boolean {
   try {
-    return /^(?!SystemV)[a-z]/i.test(value) && dayOf(new Date(0), value) !== "";
+    return /^(?!SystemV)[a-z][\w/+-]*$/i.test(value) && dayOf(new Date(0), value) !== "";
   } catch (error) {
     if (error instanceof RangeError) return false;
     throw error;
