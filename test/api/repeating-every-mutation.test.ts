@@ -124,7 +124,7 @@ function repeating(client: Client): Client {
   return client;
 }
 
-/** Waits for the jobs that a mutation leaves work for, and returns a text for each table that changes with any write to it. */
+/** Waits until counts are published and mails are sent. Returns a text for each table that changes with any write to it. */
 async function readWrites(): Promise<Record<string, string>> {
   await countsArePublished(server);
   await eventually(async () => (await server.sql("SELECT FROM mail WHERE next_attempt_at IS NOT NULL")).length === 0);
