@@ -15,8 +15,7 @@ COPY --from=build /opt/rotunda /opt/rotunda
 # New volumes get the owner and the mode of these folders.
 RUN ln -s /opt/rotunda/scripts/rotunda.mjs /usr/local/bin/rotunda \
  && install -d -o node -g node -m 700 /var/lib/rotunda/keys /var/lib/rotunda/ballots /var/lib/rotunda/backups
-ENV NODE_ENV=production HOST=0.0.0.0 PORT=4000
-ENV KEY_DIR=/var/lib/rotunda/keys BALLOT_KEY_DIR=/var/lib/rotunda/ballots
+ENV NODE_ENV=production HOST=0.0.0.0 PORT=4000 KEY_DIR=/var/lib/rotunda/keys
 WORKDIR /var/lib/rotunda
 # The user "node". Kubernetes accepts only a number as proof that it is not root.
 USER 1000:1000

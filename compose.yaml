@@ -6,9 +6,9 @@ x-logging: &logging
   driver: local
   options: { max-size: 20m, max-file: "5" }
 
-# The keys of open secret ballots. Set ROTUNDA_BALLOT_KEYS in .env to a folder in memory (deploy/README.md). Without it, they
-# are in a volume on the disk of the database, where a snapshot reveals the votes.
-x-ballot-keys: &ballot-keys ${ROTUNDA_BALLOT_KEYS:-ballot-keys}:/var/lib/rotunda/ballots
+# The keys of open secret ballots are in a volume in memory, unless ROTUNDA_BALLOT_KEYS in .env names a folder
+# (deploy/README.md).
+x-ballot-keys: &ballot-keys ${ROTUNDA_BALLOT_KEYS:-ballot-memory}:/var/lib/rotunda/ballots
 
 x-restricted: &restricted
   logging: *logging
@@ -25,6 +25,7 @@ x-node: &node
   # A node needs five seconds to leave the proxy, and up to twelve to finish its requests.
   stop_grace_period: 30s
   environment:
+    BALLOT_KEY_DIR: /var/lib/rotunda/ballots
     DATABASE_URL_FILE: /run/secrets/database_url
     REDIS_URL: redis://redis:6379
     TRUST_PROXY: "on"
@@ -88,7 +89,6 @@ services:
     entrypoint: [sh, -c, 'test -e "$$KEY_DIR/pepper" || rotunda admin make-keys']
     volumes:
       - keys:/var/lib/rotunda/keys
-      - *ballot-keys
     network_mode: none
     healthcheck: { disable: true }
 
@@ -118,6 +118,8 @@ services:
     user: redis
     restart: unless-stopped
     command: [redis-server, --save, "", --protected-mode, "no"]
+    # Docker empties this volume when no container uses it. Redis cannot read it, but keeps it while both nodes are stopped.
+    volumes: ["ballot-memory:/ballot-memory:ro"]
     networks: [storage]
     healthcheck:
       test: [CMD, redis-cli, ping]
@@ -128,7 +130,8 @@ networks:
 
 volumes:
   keys:
-  ballot-keys:
+  ballot-memory:
+    driver_opts: { type: tmpfs, device: tmpfs, o: "size=16m,mode=700,uid=1000" }
   backups:
   postgres:
 

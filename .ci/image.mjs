@@ -128,6 +128,7 @@ async function check(image, databaseUrl) {
   writeFileSync(secret, `${databaseUrl}\n`);
   chmodSync(secret, 0o444);
   const stage = { ...image, env: { ...image.env, DATABASE_URL_FILE: "/run/database_url", DRAIN_SECONDS: "0" } };
+  stage.env.BALLOT_KEY_DIR = "/var/lib/rotunda/ballots";
   const mounts = ["--tmpfs", "/run", "--ro-bind", secret, "/run/database_url", "--bind", volumes, image.WORKDIR];
   const inImage = (command) => container(stage, [...mounts, "--remount-ro", "/"], command);
   const rotunda = (...args) => run("bwrap", ...inImage([...image.ENTRYPOINT, ...args]));

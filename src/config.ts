@@ -15,10 +15,13 @@ import {
   DEMO_DATA_DIR,
   isHostName,
   MEETING_DEFAULTS,
+  meetingEncryption,
   type MeetingSettings,
   meetingSettings,
 } from "./meeting-variables.js";
 import type { ProviderSettings } from "./platform/auth/identity-provider.js";
+import { type Encryption, isLoopback } from "./platform/http/network.js";
+import { memoryFolderOf } from "./platform/sealing/key-files.js";
 import { packageFile } from "./platform/package-root.js";
 import { readSecretFiles } from "./secret-variables.js";
 import { QUOTAS } from "./domain/quotas.rules.js";
@@ -69,6 +72,7 @@ export const Environment = z.object({
   MEETING_ADDRESS: z.string().refine(isHostName, HOST_NAME).optional(),
   MEETING_CERTIFICATE: z.string().optional(),
   MEETING_KEY: z.string().optional(),
+  MEETING_UNENCRYPTED: flag.default("off"),
   TRUST_PROXY: flag.default("off"),
   ALLOWED_ORIGINS: z.string().default(""),
   OIDC_ISSUER: z.string().refine(isSecureUrl, SECURE_URL).optional(),
@@ -159,13 +163,16 @@ export interface Config {
   readonly metricsToken: string | null;
   readonly dataDir: string;
   readonly keyDir: string;
-  /** Where the keys of open secret ballots are written. */
-  readonly ballotKeyDir: string;
+  /** Where the keys of open secret ballots are written; null if they stay in the process. */
+  readonly ballotKeyDir: string | null;
+  /** Where releases up to 0.6.0 wrote them with these variables; null if that is `ballotKeyDir`. */
+  readonly formerBallotKeyDir: string | null;
   readonly demo: "auto" | "on" | "off";
   /** Null unless the server serves a meeting from one laptop, or a command uses the data of one. */
   readonly meeting: MeetingSettings | null;
-  /** True for a meeting that has neither a certificate nor a TLS proxy as its only entrance. */
-  readonly isUnencrypted: boolean;
+  readonly encryption: Encryption;
+  /** True if the server is meant for this machine alone. Only then it may have the demo, whose codes are public. */
+  readonly isLocal: boolean;
   /** Use the last entry of X-Forwarded-For as the client's address. */
   readonly trustProxy: boolean;
   /** Further origins whose pages may use the API. */
@@ -200,12 +207,6 @@ export interface Config {
 
 /** The environment variables are not valid. The message lists all problems. */
 export class ConfigError extends Error {}
-
-const LOOPBACK = /^(localhost|127(\.\d{1,3}){3}|::1)$/;
-
-export function isLoopback(host: string): boolean {
-  return LOOPBACK.test(host);
-}
 
 /** Reads and checks all environment variables. Throws `ConfigError` with one line for each problem. */
 export function readConfig(environment: NodeJS.ProcessEnv): Config {
@@ -247,8 +248,7 @@ function conflictsIn(env: Variables): ConfigProblem[] {
   const problems: ConfigProblem[] = [];
   const report = (variable: string, message: string): void => void problems.push({ variable, message });
   if (env.MEETING === "on") checkMeetingVariables(env, report);
-  else if (env.DEMO === "on" && (production || !isLoopback(env.HOST)))
-    report("DEMO", "must not be on in production, or if other machines can reach the server: its codes are public");
+  else if (env.DEMO === "on" && !isLocal(env)) report("DEMO", `must not be on ${NOT_LOCAL}: its codes are public`);
   if (env.TRANSPORT === "redis" && !env.REDIS_URL)
     report("REDIS_URL", "is needed for TRANSPORT=redis, for example redis://host:6379");
   if (env.METRICS === "on" && production && !env.METRICS_TOKEN)
@@ -270,9 +270,9 @@ function conflictsIn(env: Variables): ConfigProblem[] {
 function configOf(env: Variables): Config {
   const production = env.NODE_ENV === "production";
   const meeting = env.MEETING === "on" ? meetingSettings(env) : null;
-  const isForDevelopers = !production && !meeting;
+  const isForDevelopers = isLocal(env);
   const publicOrigin = env.PUBLIC_URL ? new URL(env.PUBLIC_URL).origin : null;
-  const isBehindTlsProxy = publicOrigin?.startsWith("https:") && isLoopback(env.HOST);
+  const hasProxy = isLoopback(env.HOST) || env.TRUST_PROXY === "on" || publicOrigin?.startsWith("https:");
   const dataDir = dataFolder(env.DATA_DIR);
   const databaseUrl = env.DATABASE_URL ?? (meeting && env.MEETING_DATABASE_URL) ?? null;
   const keyDir = env.KEY_DIR ? resolve(env.KEY_DIR) : resolve(dataDir, "keys");
@@ -290,10 +290,12 @@ function configOf(env: Variables): Config {
     metricsToken: env.METRICS_TOKEN ?? null,
     dataDir,
     keyDir,
-    ballotKeyDir: env.BALLOT_KEY_DIR ? resolve(env.BALLOT_KEY_DIR) : resolve(keyDir, "ballots"),
+    ballotKeyDir: env.BALLOT_KEY_DIR ? resolve(env.BALLOT_KEY_DIR) : memoryFolderOf(keyDir),
+    formerBallotKeyDir: env.BALLOT_KEY_DIR ? null : resolve(keyDir, "ballots"),
     demo: env.DEMO,
     meeting,
-    isUnencrypted: meeting !== null && !meeting.tls && !isBehindTlsProxy,
+    encryption: meeting ? meetingEncryption(env) : hasProxy ? "proxy" : "none",
+    isLocal: isForDevelopers,
     trustProxy: env.TRUST_PROXY === "on",
     allowedOrigins: env.ALLOWED_ORIGINS.split(",")
       .map((origin) => origin.trim())
@@ -317,11 +319,20 @@ function configOf(env: Variables): Config {
   });
 }
 
+/** Ends a sentence that says what a server must not do unless `isLocal`. */
+export const NOT_LOCAL =
+  "in production, or if other machines can reach the server through HOST, TRUST_PROXY or PUBLIC_URL";
+
+function isLocal({ NODE_ENV, MEETING, HOST, TRUST_PROXY, PUBLIC_URL }: Variables): boolean {
+  const hosts = PUBLIC_URL ? [HOST, new URL(PUBLIC_URL).hostname] : [HOST];
+  return NODE_ENV !== "production" && MEETING === "off" && TRUST_PROXY === "off" && hosts.every(isLoopback);
+}
+
 function isSecureUrl(text: string): boolean {
   if (!URL.canParse(text) || /[?#]/.test(text)) return false;
   const { protocol, hostname, username, password } = new URL(text);
-  const isLocal = protocol === "http:" && isLoopback(hostname.replaceAll(/[[\]]/g, ""));
-  return (protocol === "https:" || isLocal) && !username && !password;
+  const isOwn = protocol === "http:" && isLoopback(hostname);
+  return (protocol === "https:" || isOwn) && !username && !password;
 }
 
 function providerSettings(env: Variables): ProviderSettings | null {

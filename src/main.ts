@@ -79,7 +79,7 @@ async function open(config: Config, log: Logger, network?: MeetingNetwork): Prom
     const demo = await loadDemoIfWanted(config, infrastructure);
     if (config.meeting) await ensureAdministrator(infrastructure.database);
     const notices = [...infrastructure.warnings, ...(await infrastructure.database.read(secretariatNotices))];
-    const app = await createApp(config, infrastructure, log, INTERVALS, network?.certificate);
+    const app = await createApp(config, infrastructure, log, INTERVALS, await network?.tlsIdentity());
     return { infrastructure, app, demo, notices };
   } catch (error) {
     await infrastructure.close();

@@ -1,6 +1,7 @@
 /** The part of the configuration that belongs to `rotunda meeting`, which serves a local network from one laptop. */
 import { resolve } from "node:path";
 import { dataFolder } from "./data-folder.js";
+import { type Encryption, isLoopback } from "./platform/http/network.js";
 
 export const DEMO_DATA_DIR = ".data";
 
@@ -17,14 +18,14 @@ export const MEETING_DEFAULTS = {
 export interface MeetingSettings {
   /** The host name or IPv4 address for phones; null if the server chooses it. */
   readonly address: string | null;
-  /** The paths of the certificate and its private key; null without TLS. */
+  /** The paths of the certificate and its private key; null unless the operator brings them. */
   readonly tls: { readonly certificateFile: string; readonly keyFile: string } | null;
 }
 
 type TextVariable = "MEETING_ADDRESS" | "MEETING_CERTIFICATE" | "MEETING_KEY" | "PUBLIC_URL" | "DATABASE_URL";
 /** Each of them is valid by itself. */
 type MeetingVariables = Partial<Record<TextVariable, string | undefined>> &
-  Record<"NODE_ENV" | "DATA_DIR" | "DEMO", string>;
+  Record<"NODE_ENV" | "HOST" | "DATA_DIR" | "DEMO" | "MEETING_UNENCRYPTED", string>;
 
 export function meetingSettings(env: MeetingVariables): MeetingSettings {
   const { MEETING_ADDRESS: address, MEETING_CERTIFICATE: certificate, MEETING_KEY: key } = env;
@@ -32,6 +33,12 @@ export function meetingSettings(env: MeetingVariables): MeetingSettings {
     address: address?.toLowerCase() ?? null,
     tls: certificate && key ? { certificateFile: resolve(certificate), keyFile: resolve(key) } : null,
   };
+}
+
+export function meetingEncryption(env: MeetingVariables): Encryption {
+  if (env.MEETING_UNENCRYPTED === "on") return "none";
+  if (env.MEETING_CERTIFICATE) return "certificate";
+  return env.PUBLIC_URL ? "proxy" : "self-signed";
 }
 
 /** Reports the variables that do not fit a meeting, or each other. */
@@ -55,8 +62,13 @@ export function checkMeetingVariables(
     report("MEETING_CERTIFICATE", "is needed with a private key; name its file with --certificate");
   if (env.MEETING_ADDRESS && env.PUBLIC_URL)
     report("MEETING_ADDRESS", "cannot be set together with PUBLIC_URL; leave out --address or PUBLIC_URL");
-  if (env.MEETING_CERTIFICATE && env.PUBLIC_URL && new URL(env.PUBLIC_URL).protocol !== "https:")
-    report("PUBLIC_URL", "must be an https URL, because there is a certificate");
+  const encryption = meetingEncryption(env);
+  if (encryption === "none" && env.MEETING_CERTIFICATE)
+    report("MEETING_UNENCRYPTED", "cannot be on with a certificate; leave out --unencrypted or --certificate");
+  if (encryption !== "none" && env.PUBLIC_URL && new URL(env.PUBLIC_URL).protocol !== "https:")
+    report("PUBLIC_URL", "must be an https URL, because a meeting is encrypted");
+  if (encryption === "proxy" && !isLoopback(env.HOST))
+    report("HOST", "must be 127.0.0.1 with PUBLIC_URL, so that phones can connect only through your proxy");
 }
 
 /** Returns whether this is a host name or a complete IPv4 address, and nothing else. */

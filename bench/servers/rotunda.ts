@@ -132,7 +132,7 @@ function makeSockets(database: Database, journal: Journal, hub: Hub): Sockets {
       new Context({ database, services }, principal, clientAddress, record),
     clientAddressOf: () => "127.0.0.1",
     observers: [],
-    allowsOrigin: () => true,
+    admits: () => true,
     mask: (formatted) => formatted,
     subscribe: (args, operation) => subscribeToEvents(args, operation, { hub, maskErrors: formatErrors }),
   });

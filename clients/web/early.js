@@ -5,6 +5,9 @@ if ("demo" in document.documentElement.dataset && /^\/(\w\w\/?)?$/.test(location
   document.documentElement.dataset.inside = "";
 // Nor do people who open a joining link.
 if (/^(\/\w\w)?\/join/.test(location.pathname)) document.documentElement.dataset.inside = "";
+// The joining link of a meeting from one laptop has its code in the fragment.
+if (location.pathname === "/join/" && /^#[A-Z-]+$/i.test(location.hash))
+  history.replaceState(null, "", location.pathname + location.hash.slice(1));
 try {
   const theme = localStorage.getItem("rotunda.theme");
   if (theme) document.documentElement.dataset.theme = theme;

@@ -68,7 +68,7 @@ export const DOMAIN_ERRORS: Readonly<Record<string, string>> = {
   BallotAlreadyOpen: "Close or cancel it first.",
   BallotClosed: "The vote was not recorded. Load the ballot again.",
   BallotSealFaulty:
-    "Its key is missing, or its papers were changed. Restore the key directory, or cancel the ballot and open a new one.",
+    "Its key is missing, or its papers were changed. Give all servers the same keys, or cancel the ballot and open a new one.",
   ConcurrentEdit: "Show both wordings, then send the edit again with `resolutions`.",
   ConferenceFileRejected: "Correct each place in the [file](conference-file.md) that `problems` names.",
   EditionExists: "Change `conference.number` in the file.",
@@ -85,7 +85,7 @@ export const DOMAIN_ERRORS: Readonly<Record<string, string>> = {
   ModeMismatch:
     "It differs from `expectedMode`; or `castVote` was used for a secret ballot, or `castSecretVote` for another one. Load the ballot, show its mode, and ask the voter again. Never repeat the vote automatically.",
   ModeNotAvailable:
-    "[Secret ballots](../trust/secrecy.md) are refused if a meeting has no certificate (`NO_CERTIFICATE`), the sealing key is missing, the key directory is a different one, or the database could log or lose votes.",
+    "[Secret ballots](../trust/secrecy.md) are refused without a proxy or a certificate that phones trust (`NO_CERTIFICATE`), if the sealing key is missing, the servers do not share their keys, or the database could log or lose votes.",
   NotCalled:
     "Offer `castVote` and `changeVote` only during its turn. Delegations that were absent or did not vote are called once more after all others. After that they can vote only if the chair calls them by name.",
   NotEntitled: "Show the message, which says who.",

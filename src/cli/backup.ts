@@ -148,7 +148,7 @@ export async function restore(file: string, { keys: keyFolder }: { keys?: string
     );
   const work = async (url: string): Promise<void> => {
     const version = await requireEmptyDatabase(config, url);
-    requireNoBallotKeys(config.ballotKeyDir);
+    for (const folder of [config.ballotKeyDir, config.formerBallotKeyDir]) if (folder) requireNoBallotKeys(folder);
     if (keyFolder !== undefined) restoreKeys(keyFolder, config.keyDir);
     loadKeys(config.keyDir, false);
     await load(input, url, version).finally(() => input.destroy());

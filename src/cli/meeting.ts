@@ -14,12 +14,14 @@ interface MeetingOptions {
   readonly address?: string;
   readonly certificate?: string;
   readonly key?: string;
+  readonly unencrypted?: boolean;
   readonly newLink?: boolean;
 }
 
-export async function meeting({ address, certificate, key, newLink }: MeetingOptions): Promise<void> {
+export async function meeting({ address, certificate, key, unencrypted, newLink }: MeetingOptions): Promise<void> {
   const variables = { MEETING: "on", MEETING_ADDRESS: address, MEETING_CERTIFICATE: certificate, MEETING_KEY: key };
   for (const [name, value] of Object.entries(variables)) if (value !== undefined) process.env[name] = value;
+  if (unencrypted) process.env["MEETING_UNENCRYPTED"] = "on";
   if (newLink) await printNewLink(readConfig(process.env));
   else await import("../main.js");
 }

@@ -41,13 +41,15 @@ program
     `Serves the local network, with a database of its own and without the demo, and prints a link to start a round table. With MEETING=on, the other commands use its data. See ${packageFile("docs/using/one-laptop.md")}.`,
   )
   .option("--address <name>", "the host name or IPv4 address at which phones reach this laptop")
-  .option("--certificate <file>", "a TLS certificate as PEM; without one, others on the network can read along", path)
+  .option("--certificate <file>", "a TLS certificate that phones trust, as PEM; secret ballots need one", path)
   .option("--key <file>", "the private key of the certificate as PEM", path)
+  .option("--unencrypted", "for phones that cannot pass their warning; others on the network can then vote for them")
   .addOption(
     new Option("--new-link", "print a new link for the meeting that is running").conflicts([
       "address",
       "certificate",
       "key",
+      "unencrypted",
     ]),
   )
   .action(lazy(() => import("./meeting.js"), "meeting"));

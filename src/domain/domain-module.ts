@@ -7,6 +7,7 @@ import type { Database } from "../platform/database/database.js";
 import type { Context, Principal } from "../platform/graphql/context.js";
 import type { Find } from "../platform/graphql/node.js";
 import type { HttpRoute } from "../platform/http/routes.js";
+import type { Encryption } from "../platform/http/network.js";
 import type { KeyStore } from "../platform/sealing/key-store.js";
 import type { ImportedConference } from "./conference-import/loading/import-conference.js";
 import type { ImportedParticipants } from "./conference-import/loading/import-participants.js";
@@ -130,8 +131,7 @@ export interface Resources {
   readonly publicOrigin: () => string | null;
   /** True under `rotunda meeting`, whose only administrator is the person at the laptop. */
   readonly isMeeting: boolean;
-  /** True if the server itself offers plain HTTP to a network, so that others there can read every request. */
-  readonly isUnencrypted: boolean;
+  readonly encryption: Encryption;
   readonly signIns: SignInService;
   readonly codes: AccessCodeService;
   readonly apiTokens: ApiTokenService;

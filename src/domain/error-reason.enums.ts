@@ -38,7 +38,8 @@ export const REASONS = {
   LATE_ADMISSION_NOT_ALLOWED: "The rules do not allow late admissions to an open ballot.",
   MAJORITY_NOT_ALLOWED: "The rules do not allow this majority here.",
   MODE_NOT_ALLOWED: "The rules do not allow ballots of this mode here.",
-  NO_CERTIFICATE: "The server has no certificate, so others on the network could read the votes.",
+  NO_CERTIFICATE:
+    "The server has no certificate that phones trust and no proxy, so others on the network could get the votes.",
   SUB_AMENDMENTS_NOT_ALLOWED: "This amendment cannot be amended.",
   TOO_MANY_VOTE_CHANGES: "The viewer has changed this vote the maximum number of times.",
   VOTE_CHANGE_NOT_ALLOWED: "The rules do not allow delegations to change their vote, or not any more.",

@@ -2,7 +2,7 @@ import type { IncomingMessage, Server } from "node:http";
 import { join } from "node:path";
 import type { GraphQLFormattedError, GraphQLSchema } from "graphql";
 import type { Logger } from "pino";
-import { type Config, isLoopback } from "../config.js";
+import type { Config } from "../config.js";
 import { HOOKS } from "./hooks.js";
 import type { Infrastructure } from "./infrastructure.js";
 import { ConferenceLoader } from "../domain/conference-import/conference-loader.service.js";
@@ -14,6 +14,7 @@ import { LIVE_QUERY_INTERVALS } from "../event-log/live-queries/limits.js";
 import { pruneEvents } from "../event-log/retention.js";
 import { createHttpServer, type TlsIdentity } from "./http-server.js";
 import { createHub } from "./create-hub.js";
+import { entranceOf } from "./entrance.js";
 import { liveTransports } from "./live-transports.js";
 import { startMonitoring } from "./monitoring.js";
 import { packageRoot, packageVersion } from "../platform/package-root.js";
@@ -102,8 +103,10 @@ export async function createApp(
   const readiness = readinessCheck(database);
   const { server, connections } = createHttpServer(intervals, config.maxSockets, tls);
   const http = new GracefulStop(server, connections);
-  const allowsOrigin = originCheck(config.allowedOrigins, isDemo && isLoopback(config.host));
-  const live = liveTransports(config, infrastructure, hub, { ...common, intervals, connections, allowsOrigin });
+  const entrance = entranceOf(config, isDemo, infrastructure.publicOrigin);
+  const allowsOrigin = originCheck(config.allowedOrigins, isDemo);
+  const admits = (request: IncomingMessage): boolean => entrance?.admits(request) !== false && allowsOrigin(request);
+  const live = liveTransports(config, infrastructure, hub, { ...common, intervals, connections, admits });
   const demo = isDemo ? makeDemoMeeting(infrastructure, hub, server, intervals, common) : null;
   const drain = (): void => {
     isDraining = true;
@@ -115,6 +118,7 @@ export async function createApp(
     ...pagesAndFiles(config, infrastructure, services, common, demo && demoRoutes(demo, allowsOrigin)),
     connections,
     eventStreams: live.streams,
+    entrance,
     allowsOrigin,
     largeRequests: new LargeRequests(),
     metrics: monitoring.metricsOf({ live: hub.counters, sockets: live.connections, sharedReads, trail: sequencer }),

@@ -1,4 +1,4 @@
-import { type Config, isLoopback } from "../config.js";
+import { type Config, NOT_LOCAL } from "../config.js";
 import { hasDemo, isEmpty, loadDemo } from "../extensions/rehearsal/demo/demo-data.js";
 import { ConferenceExists, ConferenceLoader } from "../domain/conference-import/conference-loader.service.js";
 import { HOOKS } from "./hooks.js";
@@ -18,21 +18,20 @@ export class DemoRefused extends Error {}
  */
 export async function loadDemoIfWanted(config: Config, infrastructure: Infrastructure): Promise<boolean> {
   const { database, transactions, codes } = infrastructure;
-  const allowed = !config.production && !config.meeting && isLoopback(config.host);
   if (await hasDemo(database)) {
     if (config.meeting && config.databaseUrl)
       throw new DemoRefused(
         "this database contains the demo conferences with their public access codes. Name a new one in MEETING_DATABASE_URL.",
       );
     if (config.meeting) throw new DemoRefused(`${config.dataDir} ${DEMO_IN_MEETING}`);
-    if (!allowed)
+    if (!config.isLocal)
       throw new DemoRefused(
-        "this database contains the demo conferences with their public access codes. In production, or if other machines can reach the server, use another database.",
+        `this database contains the demo conferences with their public access codes. Use another database ${NOT_LOCAL}.`,
       );
     return true;
   }
   const wanted = config.demo === "on" || (config.demo === "auto" && config.databaseUrl === null);
-  if (!wanted || !allowed || !(await isEmpty(database)) || (await isMeetingDatabase(database))) return false;
+  if (!wanted || !config.isLocal || !(await isEmpty(database)) || (await isMeetingDatabase(database))) return false;
   try {
     await loadDemo(new ConferenceLoader(transactions, codes, HOOKS), packageRoot());
   } catch (error) {

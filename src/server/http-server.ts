@@ -8,7 +8,10 @@ import { networkOf } from "../platform/http/network.js";
 
 export type TlsIdentity = Required<Pick<SecureContextOptions, "cert" | "key">>;
 
-/** Creates the server with its limits on connections and on slow and large requests. It has no handlers yet. */
+/**
+ * Creates the server with its limits on connections and on slow and large requests. It has no handlers yet. With `tls`, it
+ * takes HTTPS and plain HTTP on the same port.
+ */
 export function createHttpServer(
   intervals: typeof CONNECTION_INTERVALS,
   maxConnections: number,
@@ -25,9 +28,30 @@ export function createHttpServer(
   const server = tls
     ? createTlsServer({ ...options, cert: tls.cert, key: tls.key, handshakeTimeout: headersTimeout })
     : createServer(options);
+  if (tls) alsoAcceptPlainHttp(server, headersTimeout);
   const connections = new HttpConnections(server, maxConnections);
   if (tls) followHandshakes(server, connections);
   return { server, connections };
+}
+
+/** The first byte of a TLS handshake. No request of HTTP begins with it. */
+const HANDSHAKE = 22;
+
+/** Chooses between the two listeners of a new HTTPS server by the first byte of each connection. */
+function alsoAcceptPlainHttp(server: Server, timeout: number): void {
+  const [beginTls] = server.listeners("connection") as [(socket: Socket) => void];
+  const [beginHttp] = server.listeners("secureConnection") as [(socket: Socket) => void];
+  server.off("connection", beginTls).on("connection", (socket: Socket) => {
+    const timer = setTimeout(() => socket.destroy(), timeout);
+    socket.on("error", () => socket.destroy()).once("close", () => clearTimeout(timer));
+    socket.once("data", (start: Buffer) => {
+      clearTimeout(timer);
+      socket.pause().unshift(start);
+      if (start[0] === HANDSHAKE) return beginTls.call(server, socket);
+      beginHttp.call(server, socket);
+      socket.resume();
+    });
+  });
 }
 
 /**

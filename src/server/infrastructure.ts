@@ -13,13 +13,16 @@ import type { Transport } from "../event-log/transport.js";
 import { IdentityProvider } from "../platform/auth/identity-provider.js";
 import { KeyBinding } from "../platform/auth/key-binding.js";
 import { type Keys, loadKeys } from "../platform/auth/keys.js";
-import { openKeyStore } from "../platform/sealing/key-store.js";
+import { KeyFolder } from "../platform/sealing/key-files.js";
+import { announceKeyPlace } from "../platform/sealing/key-places.js";
+import { type KeyStore, openKeyStore } from "../platform/sealing/key-store.js";
 import { AccessTokens } from "../platform/auth/tokens.js";
 import { Database } from "../platform/database/database.js";
 import { type EmbeddedServer, startEmbeddedServer } from "../embedded-postgres/embedded-server.js";
 import { runningServerUrl } from "../embedded-postgres/running-server.js";
 import { migrate } from "../platform/database/migrate.js";
 import { refuseNewerTables } from "../platform/database/other-releases.js";
+import type { ConnectionCheck } from "../platform/database/pool-options.js";
 import { SteadyClient } from "../platform/database/steady-client.js";
 import { missingRights, requireCurrentTables, RightsMissing } from "./database-role/check-role.js";
 import { requireDatabaseServer } from "./require-database-server.js";
@@ -57,7 +60,8 @@ export interface InfrastructureOptions {
 /** Opens everything. If a step fails, stops the embedded server and throws the error. */
 export async function openInfrastructure(config: Config, options: InfrastructureOptions): Promise<Infrastructure> {
   const keys = loadKeys(config.keyDir, !config.production);
-  const keyStore = openKeyStore(config.keyDir, !config.production, config.ballotKeyDir);
+  // Commands neither open nor count secret ballots.
+  const keyStore = openKeyStore(config.keyDir, !config.production, options.join ? null : config.ballotKeyDir);
   requireDatabaseServer(config);
   const directory = join(config.dataDir, DATABASE_DIRECTORY);
   const joined = options.join && !config.databaseUrl ? await runningServerUrl(directory) : null;
@@ -78,7 +82,7 @@ export async function openInfrastructure(config: Config, options: Infrastructure
   try {
     const tuning = {
       pool: config.databasePool,
-      checkConnection: refuseNewerTables,
+      checkConnection: options.join ? refuseNewerTables : serverConnectionCheck(keyStore),
       // While closing, the embedded server may end a connection before the pool does.
       onPoolError: (error: unknown) => isClosing || options.log("an idle database connection failed", error),
     };
@@ -90,6 +94,7 @@ export async function openInfrastructure(config: Config, options: Infrastructure
     );
     const keyBinding = new KeyBinding(database, config.keyDir, keys, keyStore);
     if (!options.allowOtherKeys) await keyBinding.check();
+    if (!options.join && config.formerBallotKeyDir) keyStore?.takeOver(new KeyFolder(config.formerBallotKeyDir));
     transport = await openTransport(config, databaseUrl, keys, options);
     const journal = new Journal(database);
     await journal.checkIdentity();
@@ -114,6 +119,14 @@ export async function openInfrastructure(config: Config, options: Infrastructure
     await close();
     throw error;
   }
+}
+
+function serverConnectionCheck(keyStore: KeyStore | null): ConnectionCheck {
+  const placeId = keyStore?.placeId() ?? 0;
+  return async (client) => {
+    await refuseNewerTables(client);
+    await announceKeyPlace(client, placeId);
+  };
 }
 
 /**
@@ -142,7 +155,7 @@ type Setting =
   | "translationEngine"
   | "publicOrigin"
   | "isMeeting"
-  | "isUnencrypted";
+  | "encryption";
 
 function settingsOf(config: Config, options: InfrastructureOptions): Pick<Infrastructure, Setting> {
   return {
@@ -154,7 +167,7 @@ function settingsOf(config: Config, options: InfrastructureOptions): Pick<Infras
     translationEngine: config.translationEngine,
     publicOrigin: options.publicOrigin ?? (() => config.publicOrigin),
     isMeeting: config.meeting !== null,
-    isUnencrypted: config.isUnencrypted,
+    encryption: config.encryption,
   };
 }
 

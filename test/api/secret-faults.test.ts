@@ -41,7 +41,7 @@ async function changeRow(statement: string, values: unknown[]): Promise<void> {
 
 /** Returns the path of the key of an open ballot. */
 function keyFile(ballotId: string): string {
-  const directory = join(server.keyDir, "ballots");
+  const directory = server.ballotKeyDir;
   return join(
     directory,
     readdirSync(directory).find((name) => name.endsWith(`.${ballotId}.key`))!,
@@ -180,7 +180,7 @@ describe("the key of a secret ballot", () => {
       utimesSync(path, time, time);
     };
     const foreign = "019aa000-0000-7000-8000-000000000001";
-    const fileOfForeign = join(server.keyDir, "ballots", `another-database.${foreign}.key`);
+    const fileOfForeign = join(server.ballotKeyDir, `another-database.${foreign}.key`);
     writeFileSync(fileOfForeign, readFileSync(keyFile(ballotId)));
     minutesOld(fileOfFailed, 5); // An opening that started so recently may still succeed.
     for (const path of [keyFile(open), fileOfForeign]) minutesOld(path, 60);
@@ -243,7 +243,7 @@ describe("a person who can write to the database while a secret ballot is open",
       outcome: "NOT_ADOPTED",
       paperCount: 4,
     });
-    expect(readdirSync(join(server.keyDir, "ballots")).filter((name) => name.includes(ballotId))).toEqual([]);
+    expect(readdirSync(server.ballotKeyDir).filter((name) => name.includes(ballotId))).toEqual([]);
   });
 
   it("can neither exchange the options nor find out what they mean, because they are not in the database", async () => {

@@ -1,10 +1,12 @@
 // Covers: cli/meeting.ts cli/doctor/ config.ts main.ts meeting-variables.ts server/meeting/ server/http-server.ts
+// Covers: server/entrance.ts platform/sealing/
+import { execFileSync } from "node:child_process";
 import { once } from "node:events";
-import { readFileSync, rmSync } from "node:fs";
-import type { IncomingMessage } from "node:http";
+import { readdirSync, readFileSync, rmSync } from "node:fs";
+import { type IncomingMessage, request as plainRequest } from "node:http";
 import { request } from "node:https";
 import { join } from "node:path";
-import { json } from "node:stream/consumers";
+import { json, text } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { createClient } from "graphql-ws";
 import { WebSocket } from "ws";
@@ -16,7 +18,16 @@ import { emptyDatabase } from "../support/database.mjs";
 import { query } from "../support/embedded-servers.js";
 import { eventually } from "../support/eventually.js";
 import { startRoundTable } from "../support/joining.js";
-import { endMeetings, linkIn, type Meeting, runForMeeting, startMeeting, temporaryFolder } from "../support/meeting.js";
+import {
+  endMeetings,
+  linkIn,
+  type Meeting,
+  roundTableOf,
+  runForMeeting,
+  startMeeting,
+  temporaryFolder,
+} from "../support/meeting.js";
+import { castSecretVote, optionsOf, readBallot } from "../support/secret-ballots.js";
 import { freePort, startServer } from "../support/server-process.js";
 
 afterAll(endMeetings);
@@ -43,16 +54,16 @@ describe("a meeting without a certificate", () => {
   let meeting: Meeting;
   let administrator: Client;
   let conferenceId: string;
-  const sql = async (text: string): Promise<any[]> =>
-    query((await runningServerUrl(join(meeting.dataDir, "postgres")))!, text);
+  const sql = async (statement: string): Promise<any[]> =>
+    query((await runningServerUrl(join(meeting.dataDir, "postgres")))!, statement);
   const continues = async (client: Client): Promise<void> =>
     expect(await client.mutate("continueAsSecretariat", { conferenceId }, "accessCode")).toHaveProperty("accessCode");
   beforeAll(async () => void (meeting = await startMeeting()));
 
-  it("prints a link on loopback, the address for phones with the real port, the risk and the commands", () => {
+  it("prints a link on loopback, the address for phones with the real port, the warning and the commands", () => {
     expect(meeting.link).toBe(`http://127.0.0.1:${meeting.port}/start#code=${meeting.code}`);
     expect(meeting.origin).toBe(`http://laptop.test:${meeting.port}`);
-    expect(meeting.output()).toMatch(/Others on this network can read along and take over\s+a session/);
+    expect(meeting.output()).toMatch(/is encrypted .* each phone warns once/);
     expect(meeting.output()).toContain(`MEETING=on DATA_DIR=${meeting.dataDir} npm run backup`);
     expect(meeting.output()).not.toMatch(/demo/i);
   });
@@ -84,6 +95,32 @@ describe("a meeting without a certificate", () => {
     const page = await fetch(`${base}/en/`);
     expect(page.status).toBe(200);
     expect([...page.headers].join()).not.toMatch(/strict-transport|upgrade-insecure/);
+  });
+
+  it("gives a phone nothing without encryption but one page, and the API with it", async () => {
+    const host = new URL(meeting.origin).host;
+    const ask = async (path: string, options: object, send = plainRequest): Promise<string> => {
+      const target = { host: "127.0.0.1", port: meeting.port, path, agent: false };
+      const [response] = await once(send({ ...target, ...options }).end(), "response");
+      expect(response.headers).not.toHaveProperty("strict-transport-security");
+      return `${response.statusCode} ${await text(response)}`;
+    };
+    const [asPage, asProgram] = [
+      { headers: { host, accept: "text/html" } },
+      { headers: { host, "apollo-require-preflight": "1" } },
+    ];
+    const page = await ask("/join/", asPage);
+    expect(page).toMatch(/^200 [^]*lang="fr"[^]*lang="es"[^]*lang="ar"/);
+    const query = "/graphql?query={__typename}";
+    for (const path of ["/", "/en/start", "/docs/", "/readyz", query]) {
+      expect(await ask(path, asPage)).toBe(page);
+      expect(await ask(path, asProgram)).toMatch(/^403 .*Use https/);
+    }
+    expect(await ask("/graphql", { ...asPage, method: "POST" })).toMatch(/^403 /);
+    const [refusal] = await once(new WebSocket(meeting.url, "graphql-transport-ws", { headers: { host } }), "error");
+    expect(refusal.message).toContain("403");
+    const ca = readFileSync(join(meeting.dataDir, "keys/meeting-certificate.pem"));
+    expect(await ask(query, { ...asProgram, ca }, request)).toMatch(/^200 .*Query/);
   });
 
   it("refuses a secret ballot, and says why", async () => {
@@ -122,7 +159,7 @@ describe("a meeting without a certificate", () => {
       run(meeting.dataDir, ["backup", join(backups, "running.dump"), "--keys", join(backups, "keys")]),
     ]);
     expect(recount).toContain("of 2 conferences");
-    expect(doctor).toMatch(/^warning TLS: .*read along/m);
+    expect(doctor).toMatch(/^ok +TLS: .*warns once/m);
     expect(doctor).toContain(`Phones get the address ${meeting.origin}.`);
     expect(doctor).toMatch(/^ok +backup:[^]*^ok +PORT: Rotunda runs/m);
   });
@@ -206,6 +243,35 @@ describe("a meeting with a certificate", () => {
     const { code, out } = await runForMeeting(temporaryFolder(), ["doctor"], files);
     expect([code, out]).toEqual([1, expect.stringMatching(/^error +MEETING: .*does not exist/m)]);
   });
+
+  it("has the key of an open secret ballot in no copy of its folder, and counts the ballot after a kill", async () => {
+    const args = ["--certificate", certificateFile, "--key", keyFile];
+    const environment = { PORT: String(await freePort()) };
+    const [dataDir, copy] = [temporaryFolder(), temporaryFolder()];
+    const meeting = await startMeeting({ dataDir, args, environment });
+    const table = await roundTableOf(meeting);
+    const [zambia, kenya] = await table.join("ZM", "KE");
+    const ballotId = await table.openBallot({ mode: "SECRET" });
+    const options = await optionsOf(zambia!, ballotId);
+    await castSecretVote(zambia!, ballotId, options.FOR);
+    expect(readdirSync(dataDir, { recursive: true }).filter((name) => name.includes(ballotId))).toEqual([]);
+
+    await meeting.stop("SIGKILL");
+    const restarted = await startMeeting({ dataDir, args, environment });
+    expect(await castSecretVote(kenya!, ballotId, options.FOR)).toHaveProperty("receipt");
+    await restarted.stop();
+
+    execFileSync("cp", ["-a", `${dataDir}/.`, copy]); // it keeps the owner of the database's files
+    const onCopy = await startMeeting({ dataDir: copy, args, environment });
+    expect(await table.chair.mutate("closeBallot", { ballotId })).toMatchObject({ code: "BALLOT_SEAL_FAULTY" });
+    await table.chair.mutate("cancelBallot", { ballotId, reason: "The copy has no key." });
+    await onCopy.stop();
+
+    const original = await startMeeting({ dataDir, args, environment });
+    await table.decide(ballotId);
+    expect((await readBallot(table.chair, ballotId)).decision).toMatchObject({ paperCount: 2, outcome: "ADOPTED" });
+    await original.stop();
+  }, 300_000);
 
   it("serves requests, WebSockets and event streams over TLS, and ends them in order", async () => {
     const meeting = await startMeeting({ args: ["--certificate", certificateFile, "--key", keyFile] });

@@ -163,8 +163,10 @@ describe("starting with other settings", () => {
     const demo = await startServer(environment);
     demo.signal("SIGTERM");
     await demo.exited;
-    const open = spawnServer({ ...environment, HOST: "0.0.0.0" });
-    expect(await open.exited).toBe(1);
-    expect(open.output()).toContain("public access codes");
+    for (const way of [{ HOST: "0.0.0.0" }, { TRUST_PROXY: "on" }, { PUBLIC_URL: "https://rotunda.example.org" }]) {
+      const open = spawnServer({ ...environment, ...way });
+      expect(await open.exited).toBe(1);
+      expect(open.output()).toContain("public access codes");
+    }
   });
 });

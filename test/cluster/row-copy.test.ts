@@ -14,12 +14,11 @@ import { loadRows } from "../../src/cli/row-copy/load-rows.js";
 import { runningServerUrl } from "../../src/embedded-postgres/running-server.js";
 import { migrate } from "../../src/platform/database/migrate.js";
 import { packageRoot } from "../../src/platform/package-root.js";
+import { memoryFolderOf } from "../../src/platform/sealing/key-files.js";
 import { dataSourceOptions } from "../../src/server/data-source.js";
-import { Client } from "../support/client.js";
 import { emptyDatabase } from "../support/database.mjs";
 import { query } from "../support/embedded-servers.js";
-import { startRoundTable } from "../support/joining.js";
-import { endMeetings, startMeeting, temporaryFolder } from "../support/meeting.js";
+import { endMeetings, roundTableOf, startMeeting, temporaryFolder } from "../support/meeting.js";
 import { releasePath, RELEASES, restoreRelease } from "../support/releases.js";
 import { castSecretVote, optionsOf } from "../support/secret-ballots.js";
 import { freePort } from "../support/server-process.js";
@@ -81,7 +80,7 @@ if (hasSystemPrograms) console.warn("SKIPPED: a laptop without pg_dump, because 
   const [root, dataDir] = [temporaryFolder(), temporaryFolder()];
   const [file, keys] = [join(root, "first day.dump"), join(root, "the keys")];
   let environment: Record<string, string>;
-  let table: Awaited<ReturnType<typeof startRoundTable>>;
+  let table: Awaited<ReturnType<typeof roundTableOf>>;
   let openBallotId: string;
   let papers: string[];
   let whileRunning: object;
@@ -108,10 +107,8 @@ if (hasSystemPrograms) console.warn("SKIPPED: a laptop without pg_dump, because 
   // The meeting stops after one secret ballot and during another.
   beforeAll(async () => {
     environment = { PUBLIC_URL: "https://laptop.test", PORT: String(await freePort()) };
-    const { url, code, stop } = await startMeeting({ dataDir, args: [], environment });
-    const client = (token?: string): Client => new Client(url, token);
-    const signIn = async (accessCode: string): Promise<Client> => client(await client().accessToken(accessCode));
-    table = await startRoundTable({ url, client, signIn, administrator: () => signIn(code) });
+    const meeting = await startMeeting({ dataDir, args: [], environment });
+    table = await roundTableOf(meeting);
     const heads = await table.join("ZM", "KE");
     const ballotId = await table.openBallot({ mode: "SECRET" });
     await castSecretVote(heads[0]!, ballotId, (await optionsOf(heads[0]!, ballotId)).FOR);
@@ -120,7 +117,7 @@ if (hasSystemPrograms) console.warn("SKIPPED: a laptop without pg_dump, because 
     await table.decide(ballotId);
     openBallotId = await table.openBallot({ mode: "SECRET" });
     whileRunning = { ...rotunda(dataDir, ["backup", file, "--keys", keys]), files: [file, keys].filter(existsSync) };
-    await stop();
+    await meeting.stop();
     expect(rotunda(dataDir, ["backup", file, "--keys", keys])).toMatchObject({ code: 0, out: "" });
   });
 
@@ -132,12 +129,13 @@ if (hasSystemPrograms) console.warn("SKIPPED: a laptop without pg_dump, because 
   it("copies neither a key nor the papers of a closed ballot, and keeps the permanent keys apart", () => {
     expect(readdirSync(keys)).toEqual(["pepper", "sealing-key", "signing-key.pem"]);
     expect(statSync(file).mode & 0o777).toBe(0o600);
-    const [ballotKey] = readdirSync(join(dataDir, "keys/ballots"));
+    const folder = memoryFolderOf(join(dataDir, "keys"))!;
+    const ballotKey = readdirSync(folder).find((name) => name.includes(openBallotId));
     const rows = rowsIn(readFileSync(file));
     expect(rows).toContain(openBallotId);
     const secrets = [
       ...papers,
-      readFileSync(join(dataDir, "keys/ballots", ballotKey!), "hex"),
+      readFileSync(join(folder, ballotKey!), "hex"),
       ...["keys/pepper", "keys/sealing-key", "postgres/password"].map((name) =>
         readFileSync(join(dataDir, name), "utf8"),
       ),

@@ -7,6 +7,7 @@ import { makeMaster } from "../../src/platform/sealing/key-store.js";
 import { runCommand } from "../support/command.js";
 import { buildConference } from "../support/conference.js";
 import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
+import { propose } from "../support/plenary.js";
 import { ballotsWithKeys, castSecretVote, openSecretBallot, optionsOf, readBallot } from "../support/secret-ballots.js";
 import { openServer, type OpenServer, useServer } from "../support/server.js";
 
@@ -25,10 +26,11 @@ describe("a second server", () => {
   const head = (place = 0) => [...roundTable.heads.values()][place]!;
   const close = (ballotId: string) => roundTable.chair.mutate("closeBallot", { ballotId }, "ballot { id }");
   const start = async (keyDir: string): Promise<void> => {
-    secondServer = await openServer({ DATABASE_URL: server.databaseUrl, KEY_DIR: keyDir }, INTERVALS);
+    const folders = { KEY_DIR: keyDir, BALLOT_KEY_DIR: server.ballotKeyDir };
+    secondServer = await openServer({ DATABASE_URL: server.databaseUrl, ...folders }, INTERVALS);
   };
   const keyFile = (ballotId: string): string => {
-    const directory = join(server.keyDir, "ballots");
+    const directory = server.ballotKeyDir;
     return join(
       directory,
       readdirSync(directory).find((name) => name.endsWith(`.${ballotId}.key`))!,
@@ -72,8 +74,8 @@ describe("a second server", () => {
 
   it("rejects secret ballots if it has no sealing key, and leaves them to the servers that have it", async () => {
     const keyDir = copyKeys();
-    secondServer = await openServer({ DATABASE_URL: server.databaseUrl, KEY_DIR: keyDir, NODE_ENV: "production" });
     const { ballotId } = await openSecretBallot(roundTable);
+    secondServer = await openServer({ DATABASE_URL: server.databaseUrl, KEY_DIR: keyDir, NODE_ENV: "production" });
     const options = await optionsOf(head(0), ballotId);
     await castSecretVote(head(0), ballotId, options.FOR);
     const [voter, chair] = [secondServer.client(head(1).token), secondServer.client(roundTable.chair.token)];
@@ -96,7 +98,7 @@ describe("a second server", () => {
     const files = readdirSync(keyDir);
     for (const name of files) chmodSync(join(keyDir, name), 0o440);
     chmodSync(keyDir, 0o550);
-    const folders = { KEY_DIR: keyDir, BALLOT_KEY_DIR: join(server.keyDir, "ballots") };
+    const folders = { KEY_DIR: keyDir, BALLOT_KEY_DIR: server.ballotKeyDir };
     secondServer = await openServer({ DATABASE_URL: server.databaseUrl, ...folders }, INTERVALS);
     const { ballotId } = await openSecretBallot({ ...roundTable, chair: secondServer.client(roundTable.chair.token) });
     await castSecretVote(head(0), ballotId, (await optionsOf(head(0), ballotId)).FOR);
@@ -104,6 +106,27 @@ describe("a second server", () => {
     expect(readdirSync(keyDir)).toEqual(files);
     chmodSync(keyDir, 0o700);
     rmSync(keyDir, { recursive: true });
+  });
+
+  it("makes both refuse secret ballots for as long as it runs with another folder for their keys", async () => {
+    const BALLOT_KEY_DIR = mkdtempSync(join(tmpdir(), "rotunda-ballots-"));
+    const next = {
+      recommendationId: await propose(roundTable, "head-zm", { title: "Later", text: "A text." }),
+      mode: "SECRET",
+    };
+    secondServer = await openServer({ DATABASE_URL: server.databaseUrl, KEY_DIR: server.keyDir, BALLOT_KEY_DIR });
+    for (const node of [server, secondServer])
+      expect(await node.client(roundTable.chair.token).mutate("openBallot", next)).toMatchObject({
+        code: "MODE_NOT_AVAILABLE",
+        message: expect.stringContaining("the same BALLOT_KEY_DIR"),
+      });
+    expect((await runCommand(server, "doctor", [], { PORT: "0" })).out).toMatch(
+      /^error +BALLOT_KEY_DIR: .*do not share/m,
+    );
+    await secondServer.close();
+    await start(server.keyDir);
+    await close((await openSecretBallot(roundTable)).ballotId);
+    rmSync(BALLOT_KEY_DIR, { recursive: true });
   });
 
   it("can only cancel open secret ballots after the sealing key was replaced", async () => {

@@ -22,7 +22,7 @@ let other: OpenServer;
 let roundTable: OpenRoundTable;
 const directory = mkdtempSync(join(tmpdir(), "rotunda-lost-keys-"));
 const mount = join(directory, "ballots");
-const folder = (): string => join(healthy.keyDir, "ballots");
+const folder = (): string => healthy.ballotKeyDir;
 
 function remount(): void {
   rmSync(mount, { recursive: true, force: true });

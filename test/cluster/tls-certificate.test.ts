@@ -1,11 +1,14 @@
 // Covers: server/meeting/
-import { mkdtempSync, rmSync } from "node:fs";
+import { X509Certificate } from "node:crypto";
+import { mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import "reflect-metadata";
 import { afterAll, describe, expect, it } from "@jest/globals";
 import { type Config, readConfig } from "../../src/config.js";
 import { readCertificate } from "../../src/server/meeting/certificate.js";
 import { MeetingNetwork } from "../../src/server/meeting/network.js";
+import { ownCertificate } from "../../src/server/meeting/own-certificate.js";
 import { makeCertificate, type TestCertificate } from "../support/certificates.js";
 
 type Variables = Record<string, string>;
@@ -19,7 +22,41 @@ const withTls = ({ certificateFile, keyFile }: TestCertificate = certificate): V
 });
 const configOf = (variables: Variables): Config => readConfig({ MEETING: "on", ...variables });
 
-describe("the certificate of a meeting", () => {
+describe("the certificate that a meeting makes", () => {
+  const inDays = (days: number): Date => new Date(Date.now() + days * 86_400_000);
+
+  it("names the laptop's addresses, is no authority, and keeps its key private", async () => {
+    const KEY_DIR = mkdtempSync(join(folder, "keys-"));
+    const wifi = { address: "192.168.1.20", family: "IPv4", netmask: "255.255.255.0", mac: "02:00:00:00:00:01" };
+    const network = new MeetingNetwork(configOf({ KEY_DIR, MEETING_ADDRESS: "laptop.test" }), () => ({
+      wlan0: [wifi as any],
+    }));
+    const made = new X509Certificate((await network.tlsIdentity())!.cert as string);
+    expect(made.subjectAltName).toBe("DNS:laptop.test, IP Address:192.168.1.20, IP Address:127.0.0.1");
+    expect([made.ca, made.keyUsage]).toEqual([false, ["1.3.6.1.5.5.7.3.1"]]);
+    expect((+made.validToDate - +made.validFromDate) / 86_400_000).toBeLessThanOrEqual(825);
+    expect(statSync(join(KEY_DIR, "meeting-certificate.pem")).mode & 0o777).toBe(0o600);
+  });
+
+  it("stays in another network until it expires", async () => {
+    const keyDir = mkdtempSync(join(folder, "keys-"));
+    const first = await ownCertificate(keyDir, ["192.168.1.20"]);
+    expect(await ownCertificate(keyDir, ["10.0.0.5"], inDays(800))).toEqual(first);
+    const { cert } = await ownCertificate(keyDir, ["10.0.0.5"], inDays(830));
+    expect(new X509Certificate(cert as string).checkIP("10.0.0.5")).toBe("10.0.0.5");
+    expect(new X509Certificate(cert as string).serialNumber).not.toBe(
+      new X509Certificate(first.cert as string).serialNumber,
+    );
+  });
+
+  it("is named if it is damaged", async () => {
+    const keyDir = mkdtempSync(join(folder, "keys-"));
+    writeFileSync(join(keyDir, "meeting-certificate.pem"), certificate.cert);
+    await expect(ownCertificate(keyDir, [])).rejects.toThrow(/meeting-certificate.pem is damaged. Delete it/);
+  });
+});
+
+describe("the certificate that an operator brings", () => {
   const wildcard = makeCertificate(folder, "DNS:*.hall.test");
   const read = (variables: Variables, days = 0): string | undefined =>
     readCertificate(configOf({ ...withTls(), ...variables }), new Date(Date.now() + days * 86_400_000))?.hostName;

@@ -42,8 +42,8 @@ async function start(maximum: number, headersTimeout = 60_000) {
       await once(server, "connection");
       return client;
     },
-    send: async (event: "request" | "upgrade" = "request") => {
-      const client = kept(connectTls({ ...target, ca: certificate.cert }));
+    send: async (event: "request" | "upgrade" = "request", isPlain = false) => {
+      const client = kept(isPlain ? connect(target) : connectTls({ ...target, ca: certificate.cert }));
       const upgrade = event === "upgrade" ? "Connection: upgrade\r\nUpgrade: websocket\r\n" : "";
       client.write(`GET / HTTP/1.1\r\nHost: a\r\n${upgrade}\r\n`);
       const [request, response] = (await once(server, event)) as [IncomingMessage, ServerResponse];
@@ -72,20 +72,32 @@ describe("a server with a certificate", () => {
     await eventually(() => connections.size === 2);
   });
 
-  it("closes a connection whose handshake takes too long", async () => {
+  it.each(["", "\x16"])("closes a connection that sends only %j", async (firstByte) => {
     const { connections, silent } = await start(3, 50);
-    await closed(await silent());
+    const client = await silent();
+    client.write(firstByte);
+    await closed(client);
     await eventually(() => connections.size === 0);
   });
 
-  it("finishes a running request when it stops, and closes idle connections", async () => {
-    const { graceful, send, silent } = await start(3);
-    const running = await send();
-    const idle = await silent();
-    const stopped = graceful.stop({ idleAtStop: 10, finishRequests: 60_000 });
-    await closed(idle);
-    running.response.end("finished");
-    expect(await text(running.client)).toMatch(/^HTTP\/1.1 200 [^]*finished$/);
-    await stopped;
+  it("forgets a connection that ends before its first byte", async () => {
+    const { connections, silent } = await start(3);
+    (await silent()).end();
+    (await silent()).resetAndDestroy();
+    await eventually(() => connections.size === 0);
   });
+
+  it.each(["HTTPS", "HTTP"])(
+    "finishes a running request of %s when it stops, and closes idle connections",
+    async (kind) => {
+      const { graceful, send, silent } = await start(3);
+      const running = await send("request", kind === "HTTP");
+      const idle = await silent();
+      const stopped = graceful.stop({ idleAtStop: 10, finishRequests: 60_000 });
+      await closed(idle);
+      running.response.end("finished");
+      expect(await text(running.client)).toMatch(/^HTTP\/1.1 200 [^]*finished$/);
+      await stopped;
+    },
+  );
 });

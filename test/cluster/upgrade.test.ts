@@ -1,5 +1,6 @@
 // Covers: migrations/ test/releases/ platform/database/migrate.ts platform/database/other-releases.ts
-import { rmSync } from "node:fs";
+import { readdirSync, rmSync } from "node:fs";
+import { join } from "node:path";
 import { afterEach, describe, expect, it } from "@jest/globals";
 import pg from "pg";
 import { buildRelease } from "../releases/build.mjs";
@@ -83,7 +84,10 @@ describe(`an upgrade from release ${LAST_RELEASE}`, () => {
       await query(release.databaseUrl, "UPDATE webhook_delivery SET next_attempt_at = now()");
       receiver.requests.length = 0;
       receiver.status = 204;
+      const keysOnDisk = () => readdirSync(join(release.keyDir, "ballots")).length;
+      expect(keysOnDisk()).toBe(mode === "SECRET" ? 1 : 0);
       const node = await start();
+      expect(keysOnDisk()).toBe(0);
 
       await step("people stay signed in, and the votes of both releases count once", async () => {
         for (const index of [3, 4, 5, 6, 7, 8, 9]) await vote(index, "FOR");

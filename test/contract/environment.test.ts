@@ -74,20 +74,24 @@ describe("the configuration", () => {
     expect(readConfig(empty)).toEqual(readConfig({}));
   });
 
-  it.each([{ NODE_ENV: "production" }, { HOST: "0.0.0.0" }, { HOST: "192.0.2.7" }, { HOST: "::" }])(
-    "rejects DEMO=on with %j, because the access codes are public",
-    (where) => {
-      expect(errorFor({ DEMO: "on", ...where } as Record<string, string>)).toMatch(/DEMO: must not be on/);
-      expect(errorFor(where as unknown as Record<string, string>)).toBe("");
-    },
-  );
+  it.each([
+    { NODE_ENV: "production" },
+    { HOST: "0.0.0.0" },
+    { HOST: "192.0.2.7" },
+    { HOST: "::" },
+    { TRUST_PROXY: "on" },
+    { PUBLIC_URL: "https://rotunda.example.org" },
+  ])("rejects DEMO=on with %j, and switches the tools off", (where) => {
+    expect(errorFor({ DEMO: "on", ...where } as Record<string, string>)).toMatch(/DEMO: must not be on/);
+    const tools = { playground: false, introspection: false, metrics: false };
+    expect(readConfig(where as unknown as Record<string, string>)).toMatchObject({ isLocal: false, ...tools });
+  });
 
   it.each(["127.0.0.1", "localhost", "::1", "127.8.8.8"])("allows DEMO=on on the loopback address %s", (HOST) => {
     expect(readConfig({ DEMO: "on", HOST })).toMatchObject({ demo: "on", host: HOST });
   });
 
-  it("disables playground and introspection in production by default", () => {
-    expect(readConfig({ NODE_ENV: "production" })).toMatchObject({ playground: false, introspection: false });
+  it("lets variables switch playground and introspection", () => {
     expect(readConfig({ INTROSPECTION: "off" }).introspection).toBe(false);
     const production = { NODE_ENV: "production", PLAYGROUND: "on", INTROSPECTION: "on" };
     expect(readConfig(production)).toMatchObject({ playground: true, introspection: true });

@@ -8,7 +8,8 @@ export const LOG_LOCKS = `--import=${import.meta.url}`;
 
 /**
  * The names are "structure", "structure, shared", "round table ID", "advisory KEY" and "rows of TABLE". PostgreSQL lists no
- * locks of single rows, but who locks or writes a row has one of these two modes on its table.
+ * locks of single rows, but who locks or writes a row has one of these two modes on its table. The advisory lock with two
+ * keys belongs to the connection.
  */
 const HELD = `
   WITH own AS MATERIALIZED (SELECT *, classid::bigint << 32 | objid::bigint AS key FROM pg_locks WHERE pid = pg_backend_pid())
@@ -17,7 +18,7 @@ const HELD = `
      FROM conference WHERE hashtextextended('structure ' || id, 0) = key),
     (SELECT 'round table ' || id FROM round_table WHERE hashtextextended(id::text, 0) = key),
     'advisory ' || key) AS name
-  FROM own WHERE locktype = 'advisory'
+  FROM own WHERE locktype = 'advisory' AND objsubid = 1
   UNION SELECT 'rows of ' || relname FROM own JOIN pg_class c ON c.oid = relation
   WHERE relkind IN ('r', 'p') AND mode IN ('RowShareLock', 'RowExclusiveLock')`;
 

@@ -2,8 +2,11 @@ import { spawn } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { memoryFolderOf } from "../../src/platform/sealing/key-files.js";
+import { Client } from "./client.js";
 import type { CommandResult } from "./command.js";
 import { eventually } from "./eventually.js";
+import { startRoundTable } from "./joining.js";
 import { sql } from "./own-postgres.js";
 import { programFile } from "./quick.mjs";
 
@@ -21,8 +24,8 @@ export interface Meeting {
   readonly url: string;
   /** Returns everything that the meeting has printed so far, on both streams. */
   output(): string;
-  /** Stops it like Ctrl-C and resolves with the exit code. The data stay. */
-  stop(): Promise<number | null>;
+  /** Stops it, by default like Ctrl-C, and resolves with the exit code. The data stay. */
+  stop(signal?: NodeJS.Signals): Promise<number | null>;
 }
 
 export interface MeetingOptions {
@@ -39,7 +42,8 @@ const folders: string[] = [];
 /** For afterAll: stops all meetings of this file and deletes their temporary folders. */
 export async function endMeetings(): Promise<void> {
   await Promise.all(stops.splice(0).map((stop) => stop()));
-  for (const folder of folders.splice(0)) rmSync(folder, { recursive: true, force: true });
+  const all = folders.splice(0).flatMap((folder) => [folder, memoryFolderOf(join(folder, "keys")) ?? folder]);
+  for (const folder of all) rmSync(folder, { recursive: true, force: true });
 }
 
 /** Returns an empty folder that `endMeetings` deletes. */
@@ -60,6 +64,13 @@ export async function startMeeting(options: MeetingOptions = {}): Promise<Meetin
   const port = Number(environment?.["PORT"] ?? new URL(link).port);
   const origin = /Phones +(http\S+)/.exec(output())?.[1] ?? "";
   return { dataDir, port, link, code, origin, url: `http://127.0.0.1:${port}/graphql`, output, stop };
+}
+
+/** Starts a round table through the API, with the code of the printed link. */
+export function roundTableOf({ url, code }: Meeting): ReturnType<typeof startRoundTable> {
+  const client = (token?: string): Client => new Client(url, token);
+  const signIn = async (accessCode: string): Promise<Client> => client(await client().accessToken(accessCode));
+  return startRoundTable({ url, client, signIn, administrator: () => signIn(code) });
 }
 
 /** Runs a command of `rotunda` to its end, with MEETING=on and this folder. */
@@ -97,8 +108,8 @@ function spawnProgram(
   child.stdout.setEncoding("utf8").on("data", (text: string) => (printed.out += text));
   child.stderr.setEncoding("utf8").on("data", (text: string) => (printed.err += text));
   const result = new Promise<CommandResult>((resolve) => child.once("close", (code) => resolve({ code, ...printed })));
-  const stop = async (): Promise<number | null> => {
-    child.kill("SIGINT");
+  const stop = async (signal: NodeJS.Signals = "SIGINT"): Promise<number | null> => {
+    child.kill(signal);
     return (await result).code;
   };
   stops.push(stop);

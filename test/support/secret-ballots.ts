@@ -1,5 +1,4 @@
 import { readdirSync } from "node:fs";
-import { join } from "node:path";
 import type { Client } from "./client.js";
 import { propose } from "./plenary.js";
 import { openBallot, type OpenRoundTable } from "./open-round-table.js";
@@ -83,7 +82,7 @@ export async function openSecretBallot(
   };
 }
 
-/** Returns the ids of the ballots whose keys are in the key directory. */
+/** Returns the ids of the ballots whose keys the server has. */
 export function ballotsWithKeys(server: TestServer): string[] {
-  return readdirSync(join(server.keyDir, "ballots")).map((name) => name.split(".")[1]!);
+  return readdirSync(server.ballotKeyDir).flatMap((name) => name.split(".")[1] ?? []);
 }

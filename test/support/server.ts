@@ -15,6 +15,8 @@ export interface TestServer {
   readonly databaseUrl: string;
   /** The directory with the server's keys. */
   readonly keyDir: string;
+  /** The folder with the keys of its open secret ballots. */
+  readonly ballotKeyDir: string;
   /**
    * What the server has logged since this file began, as JSON lines. For a server that belongs to this file,
    * everything.
@@ -54,6 +56,9 @@ export function useServer(environment?: Record<string, string>, intervals?: Reco
     },
     get keyDir() {
       return server.keyDir;
+    },
+    get ballotKeyDir() {
+      return server.ballotKeyDir;
     },
     get logged() {
       return server.logged;
@@ -95,8 +100,9 @@ export class OpenServer implements TestServer {
   readonly url: string;
   readonly databaseUrl: string;
   readonly keyDir: string;
-  /** Failed sign-ins are counted per client address, so each file has its own address. */
-  private readonly address = `10.${randomBytes(3).join(".")}`;
+  readonly ballotKeyDir: string;
+  /** Failed sign-ins are counted per client address, so each file has its own address. The demo refuses that header. */
+  private readonly address: string | undefined;
   private readonly logStart: number;
   private readonly clients: Client[] = [];
   private database: pg.Client | undefined;
@@ -109,6 +115,8 @@ export class OpenServer implements TestServer {
     this.url = connection.url;
     this.databaseUrl = connection.databaseUrl;
     this.keyDir = connection.keyDir;
+    this.ballotKeyDir = connection.ballotKeyDir;
+    this.address = connection.trustsProxy ? `10.${randomBytes(3).join(".")}` : undefined;
     this.logStart = stop ? 0 : statSync(connection.logFile).size;
   }
 

@@ -8,7 +8,7 @@ import { programFile } from "./quick.mjs";
 /**
  * What a test needs to use a server and to read its database, keys and log.
  * @typedef {{ readonly url: string, readonly databaseUrl: string, readonly keyDir: string, readonly logFile: string,
- *   readonly adminCode: string }} Connection
+ *   readonly adminCode: string, readonly ballotKeyDir: string, readonly trustsProxy: boolean }} Connection
  */
 
 /**
@@ -22,15 +22,20 @@ import { programFile } from "./quick.mjs";
 export async function startTestServer(environment = {}, intervals = {}) {
   const database = environment.DATABASE_URL ? null : await createTestDatabase();
   const directory = mkdtempSync(join(tmpdir(), "rotunda-test-server-"));
+  const folders = [directory];
   const logFile = join(directory, "log");
   const output = openSync(logFile, "a");
   const settings = {
     NODE_ENV: "test",
+    // The keys of ballots are in a folder on every system, so that tests can look at them.
+    ...(process.platform === "linux"
+      ? {}
+      : { BALLOT_KEY_DIR: join(environment.KEY_DIR ?? join(directory, "keys"), "ballots") }),
     DATABASE_URL: database?.url,
     DATA_DIR: directory,
     PORT: "0",
     LOG_LEVEL: "trace",
-    TRUST_PROXY: "on",
+    ...(environment.DEMO === "on" ? {} : behindProxy(environment)),
     COMMENT_RATE: "1000000", // tests use comments to cause many events
     TEST_INTERVALS: JSON.stringify(intervals),
     ...environment,
@@ -53,7 +58,7 @@ export async function startTestServer(environment = {}, intervals = {}) {
     const deadlocks = await database?.deadlocks();
     await database?.drop();
     const lines = deadlocks > 0 ? readFileSync(logFile, "utf8").split("\n") : [];
-    rmSync(directory, { recursive: true, force: true });
+    for (const folder of folders) rmSync(folder, { recursive: true, force: true });
     if (deadlocks > 0)
       throw new Error(
         `${deadlocks} transactions of a test server ended in a deadlock. The server repeats them, so no test fails: check the order of locks.\n${lines.filter((line) => line.includes("deadlock")).join("\n")}`,
@@ -70,13 +75,22 @@ export async function startTestServer(environment = {}, intervals = {}) {
   }
   child.unref();
   child.channel?.unref();
-  const { url, adminCode } = started;
+  const { url, adminCode, ballotKeyDir } = started;
+  if (!settings.KEY_DIR && !settings.BALLOT_KEY_DIR) folders.push(ballotKeyDir);
   const connection = {
     url,
     adminCode,
+    ballotKeyDir,
     logFile,
+    trustsProxy: settings.TRUST_PROXY === "on",
     databaseUrl: settings.DATABASE_URL,
     keyDir: settings.KEY_DIR ?? join(directory, "keys"),
   };
   return { connection, pid: child.pid, stop };
+}
+
+/** Lets each client claim an address of its own. The tools stay on, as they are on a developer's machine. */
+function behindProxy({ NODE_ENV }) {
+  const tools = NODE_ENV === "production" ? {} : { INTROSPECTION: "on", PLAYGROUND: "on", METRICS: "on" };
+  return { TRUST_PROXY: "on", ...tools };
 }

@@ -35,4 +35,5 @@ const app = await createApp(config, infrastructure, log, {
   ...JSON.parse(process.env.TEST_INTERVALS ?? "{}"),
 });
 const origin = await listen(app.server, config);
-process.send({ url: `${origin}/graphql`, adminCode: await createAdministrator(infrastructure) });
+const adminCode = await createAdministrator(infrastructure);
+process.send({ url: `${origin}/graphql`, adminCode, ballotKeyDir: config.ballotKeyDir });

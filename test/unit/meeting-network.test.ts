@@ -37,18 +37,21 @@ describe("the settings of a meeting", () => {
   });
 
   it("do not change npm start", () => {
-    expect(readConfig(WITH_TLS)).toMatchObject({ host: "127.0.0.1", port: 4000, meeting: null, isUnencrypted: false });
+    expect(readConfig(WITH_TLS)).toMatchObject({ host: "127.0.0.1", port: 4000, meeting: null });
   });
 
-  it.each<[string, Variables, boolean]>([
-    ["no certificate", {}, true],
-    ["loopback alone", { HOST: "127.0.0.1" }, true],
-    ["a proxy that phones can bypass", { PUBLIC_URL: "https://hall.test" }, true],
-    ["a proxy without TLS", { PUBLIC_URL: "http://localhost:8080", HOST: "127.0.0.1" }, true],
-    ["a TLS proxy as the only entrance", { PUBLIC_URL: "https://hall.test", HOST: "127.0.0.1" }, false],
-    ["a certificate", WITH_TLS, false],
-  ])("know whether requests are encrypted with %s", (_name, variables, isUnencrypted) => {
-    expect(configOf(variables).isUnencrypted).toBe(isUnencrypted);
+  it.each<[Variables, string]>([
+    [{}, "self-signed"],
+    [{ HOST: "127.0.0.1" }, "self-signed"],
+    [{ PUBLIC_URL: "https://hall.test", HOST: "127.0.0.1" }, "proxy"],
+    [WITH_TLS, "certificate"],
+    [{ MEETING_UNENCRYPTED: "on", PUBLIC_URL: "https://hall.test" }, "none"],
+    [{ MEETING: "off" }, "proxy"],
+    [{ MEETING: "off", HOST: "0.0.0.0" }, "none"],
+    [{ MEETING: "off", HOST: "0.0.0.0", TRUST_PROXY: "on" }, "proxy"],
+    [{ MEETING: "off", HOST: "0.0.0.0", PUBLIC_URL: "https://hall.test" }, "proxy"],
+  ])("know what encrypts requests with %j", (variables, encryption) => {
+    expect(configOf(variables).encryption).toBe(encryption);
   });
 
   it.each<[Variables, string]>([
@@ -60,7 +63,10 @@ describe("the settings of a meeting", () => {
     [{ MEETING_CERTIFICATE: "a.pem" }, "with --key"],
     [{ MEETING_KEY: "a.pem" }, "with --certificate"],
     [{ MEETING_ADDRESS: "a.test", PUBLIC_URL: "https://b.test" }, "cannot be set together"],
-    [{ MEETING_CERTIFICATE: "a", MEETING_KEY: "b", PUBLIC_URL: "http://localhost" }, "there is a certificate"],
+    [{ MEETING_CERTIFICATE: "a", MEETING_KEY: "b", PUBLIC_URL: "http://localhost" }, "a meeting is encrypted"],
+    [{ PUBLIC_URL: "http://localhost:8080", HOST: "127.0.0.1" }, "a meeting is encrypted"],
+    [{ PUBLIC_URL: "https://hall.test" }, "HOST: must be 127.0.0.1 with PUBLIC_URL"],
+    [{ ...WITH_TLS, MEETING_UNENCRYPTED: "on" }, "leave out --unencrypted or --certificate"],
   ])("refuse %j", (variables, message) => {
     expect(() => configOf(variables)).toThrow(message);
   });

@@ -8,11 +8,14 @@ import {
   readFileSync,
   rmSync,
   statSync,
+  symlinkSync,
+  unlinkSync,
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { destroyDurably, publishDurably, writeDurably } from "../../src/platform/sealing/durable-files.js";
+import { destroyDurably, publishDurably } from "../../src/platform/sealing/durable-files.js";
+import { KeyFolder, memoryFolderOf } from "../../src/platform/sealing/key-files.js";
 import { makeMaster, openKeyStore } from "../../src/platform/sealing/key-store.js";
 import { open, seal, SEALED_BYTES } from "../../src/platform/sealing/sealed-box.js";
 import { settingsProblems } from "../../src/platform/database/settings-check.js";
@@ -79,49 +82,85 @@ describe("a sealed box", () => {
 });
 
 describe("the key store", () => {
+  const withFolder = (keyDir: string, create: boolean) => openKeyStore(keyDir, create, join(keyDir, "ballots"));
+
   it("stores each key encrypted in a file that only the owner can read, until it is destroyed", () => {
-    const keys = openKeyStore(directory, true)!;
+    const keys = withFolder(directory, true)!;
     keys.createKeyPair("x", "a");
-    const [name] = readdirSync(join(directory, "ballots"));
-    const path = join(directory, "ballots", name!);
+    const path = join(directory, "ballots", "x.a.key");
     expect(statSync(path).mode & 0o777).toBe(0o600);
     const plain = keys.read("a")!.export({ type: "pkcs8", format: "der" }) as Buffer;
     expect(readFileSync(path).includes(plain.subarray(-32))).toBe(false);
     expect(keys.list().map(({ id }) => id)).toEqual(["a"]);
-    expect(() => keys.createKeyPair("x", "a")).toThrow(/EEXIST/);
     keys.destroy("a");
     keys.destroy("a");
     expect([keys.read("a"), keys.list()]).toEqual([null, []]);
   });
 
   it("gives the same keys for the same directory, and others for another directory", () => {
-    const [one, same] = [openKeyStore(directory, true)!, openKeyStore(directory, false)!];
+    const [one, same] = [withFolder(directory, true)!, withFolder(directory, false)!];
     one.createKeyPair("x", "a");
     expect(same.read("a")).not.toBeNull();
-    expect(same.directoryId).toBe(one.directoryId);
+    expect([same.directoryId, same.placeId()]).toEqual([one.directoryId, one.placeId()]);
     expect(same.derive("paper", "x")).toEqual(one.derive("paper", "x"));
     expect(one.derive("paper", "x")).not.toEqual(one.derive("mark", "x"));
     expect(same.deriveFromKey("a", "options")).toEqual(one.deriveFromKey("a", "options"));
     expect(one.deriveFromKey("b", "options")).toBeNull();
-    const elsewhere = openKeyStore(join(directory, "other"), true)!;
+    const elsewhere = withFolder(join(directory, "other"), true)!;
     expect(elsewhere.directoryId).not.toBe(one.directoryId);
     writeFileSync(join(directory, "other", "ballots", "x.a.key"), readFileSync(join(directory, "ballots", "x.a.key")));
     expect(elsewhere.read("a")).toBeNull();
   });
 
   it("pins a key to one value until the key is destroyed", () => {
-    const [one, same] = [openKeyStore(directory, true)!, openKeyStore(directory, false)!];
+    const [one, same] = [withFolder(directory, true)!, withFolder(directory, false)!];
     one.createKeyPair("x", "a");
     expect(same.isPinned("a")).toBe(false);
     const [first, second] = [randomBytes(32), randomBytes(32)];
     expect([one.pin("a", first), same.pin("a", first), same.pin("a", second)]).toEqual([true, true, false]);
     expect(one.isPinned("a")).toBe(true);
     one.destroy("a");
-    expect(readdirSync(join(directory, "ballots"))).toEqual([]);
+    expect(readdirSync(join(directory, "ballots"))).toEqual(["place-id"]);
+  });
+
+  it("keeps keys and pins in the process if it has no folder", () => {
+    const [keys, restarted] = [openKeyStore(directory, true)!, openKeyStore(directory, true)!];
+    keys.createKeyPair("x", "a");
+    expect([keys.pin("a", Buffer.from("one")), keys.pin("a", Buffer.from("two"))]).toEqual([true, false]);
+    expect([keys.read("a") !== null, restarted.read("a")]).toEqual([true, null]);
+    expect(restarted.placeId()).not.toBe(keys.placeId());
+    expect(readdirSync(directory)).toEqual(["sealing-key"]);
+    keys.destroy("a");
+    expect([keys.list(), keys.isPinned("a")]).toEqual([[], false]);
+  });
+
+  it("takes the keys of another folder with their pins, and leaves none there", () => {
+    const [before, after] = [withFolder(directory, true)!, openKeyStore(directory, false)!];
+    for (const id of ["a", "b"]) before.createKeyPair("x", id);
+    before.pin("b", Buffer.from("one"));
+    const secrets = (store: typeof after) =>
+      ["a", "b"].map((id) => store.deriveFromKey(id, "options")!.toString("hex"));
+    const expected = secrets(before);
+    after.takeOver(new KeyFolder(join(directory, "ballots")));
+    expect(secrets(after)).toEqual(expected);
+    expect([after.isPinned("a"), after.pin("b", Buffer.from("two"))]).toEqual([false, false]);
+    expect(readdirSync(join(directory, "ballots"))).toEqual(["place-id"]);
+  });
+
+  (process.platform === "linux" ? it : it.skip)("has a folder in memory, unless its name leads elsewhere", () => {
+    const folder = memoryFolderOf(directory)!;
+    expect(folder).toMatch(/^\/dev\/shm\/rotunda-/);
+    expect(memoryFolderOf(`${directory}-copy`)).not.toBe(folder);
+    symlinkSync(directory, folder);
+    try {
+      expect(memoryFolderOf(directory)).toBeNull();
+    } finally {
+      unlinkSync(folder);
+    }
   });
 
   it("does not read damaged keys or keys of other ballots", () => {
-    const keys = openKeyStore(directory, true)!;
+    const keys = withFolder(directory, true)!;
     keys.createKeyPair("x", "a");
     const path = join(directory, "ballots", "x.a.key");
     const valid = readFileSync(path);
@@ -134,25 +173,24 @@ describe("the key store", () => {
   });
 
   it("is unavailable if its own key is missing, damaged or readable by other users", () => {
-    expect(openKeyStore(directory, false)).toBeNull();
+    expect(withFolder(directory, false)).toBeNull();
     makeMaster(directory);
     makeMaster(directory);
-    expect(openKeyStore(directory, false)).not.toBeNull();
+    expect(withFolder(directory, false)).not.toBeNull();
     chmodSync(join(directory, "sealing-key"), 0o644);
-    expect(openKeyStore(directory, true)).toBeNull();
+    expect(withFolder(directory, true)).toBeNull();
     chmodSync(join(directory, "sealing-key"), 0o600);
     writeFileSync(join(directory, "sealing-key"), "short");
-    expect(openKeyStore(directory, true)).toBeNull();
+    expect(withFolder(directory, true)).toBeNull();
     const blocked = join(directory, "blocked");
     makeMaster(blocked);
     writeFileSync(join(blocked, "ballots"), "a file where the folder should be");
-    expect(openKeyStore(blocked, true)).toBeNull();
+    expect(withFolder(blocked, true)).toBeNull();
   });
 
   it("writes files completely or not at all, and never replaces them", () => {
     const path = join(directory, "file");
-    writeDurably(path, Buffer.from("one"));
-    expect(() => writeDurably(path, Buffer.from("two"))).toThrow(/EEXIST/);
+    publishDurably(path, Buffer.from("one"));
     publishDurably(path, Buffer.from("three"));
     expect(readFileSync(path, "utf8")).toBe("one");
     expect(readdirSync(directory)).toEqual(["file"]);

@@ -15,7 +15,8 @@ const { chromium } = requireOnce("playwright-core") as { readonly chromium: Brow
 
 /** Opens pages three times as fast as the complete browser, which also draws its toolbars for each window. */
 const HEADLESS_SHELL = "/usr/bin/chromium-headless-shell";
-const CHROMIUM = process.env["CHROMIUM"] ?? (existsSync(HEADLESS_SHELL) ? HEADLESS_SHELL : "/usr/bin/chromium");
+export const FULL_CHROMIUM = process.env["CHROMIUM"] ?? "/usr/bin/chromium";
+const CHROMIUM = process.env["CHROMIUM"] ?? (existsSync(HEADLESS_SHELL) ? HEADLESS_SHELL : FULL_CHROMIUM);
 const FLAGS = [
   "--no-sandbox",
   "--headless",
@@ -35,8 +36,8 @@ if (!hasBrowser) console.warn(`SKIPPED: no Chromium at ${CHROMIUM} (set CHROMIUM
  */
 export const describeInBrowser = hasBrowser ? describe : describe.skip;
 
-export async function launchBrowser(flags: readonly string[] = []): Promise<Browser> {
-  const browser = await chromium.launch({ executablePath: CHROMIUM, args: [...FLAGS, ...flags] });
+export async function launchBrowser(flags: readonly string[] = [], executablePath = CHROMIUM): Promise<Browser> {
+  const browser = await chromium.launch({ executablePath, args: [...FLAGS, ...flags] });
   recordTraces(browser);
   return browser;
 }

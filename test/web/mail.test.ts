@@ -18,7 +18,9 @@ import {
 describeInBrowser("invitations by e-mail", () => {
   let environment: TestEnvironment;
   const smtp = new TestSmtpServer();
-  beforeAll(async () => void (environment = await openEnvironment((await smtp.start()).environment())));
+  beforeAll(
+    async () => void (environment = await openEnvironment((await smtp.start()).environment("http://localhost:4000"))),
+  );
   afterAll(() => environment?.close());
   afterAll(() => smtp.stop());
 

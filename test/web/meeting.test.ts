@@ -20,7 +20,7 @@ interface Device {
   touchCount: number;
 }
 
-describeInBrowser("a round table from one laptop, over plain HTTP", () => {
+describeInBrowser("a round table from one laptop", () => {
   const errors: string[] = [];
   let meeting: Meeting;
   let browser: Browser;
@@ -36,7 +36,7 @@ describeInBrowser("a round table from one laptop, over plain HTTP", () => {
   });
 
   async function open(url: string, options: Parameters<Browser["newContext"]>[0]): Promise<Device> {
-    const context = await browser.newContext(options);
+    const context = await browser.newContext({ ...options, ignoreHTTPSErrors: true }); // encrypted-meeting.test.ts has the warning
     context.setDefaultTimeout(60_000);
     context.on("weberror", (event) => errors.push(event.error().stack ?? event.error().message));
     const device = { context, page: await context.newPage(), touchCount: 0 };
@@ -49,6 +49,7 @@ describeInBrowser("a round table from one laptop, over plain HTTP", () => {
   /** Picking from a list is two touches on a phone, which the browser's own menu takes. */
   async function askToJoin(link: string, country: string): Promise<Device> {
     const phone = await open(link, { viewport: { width: 390, height: 750 }, hasTouch: true, isMobile: true });
+    await phone.page.getByRole("link", { name: "Continue", exact: true }).tap();
     await phone.page.getByLabel("Your country").selectOption(country);
     phone.touchCount += 2;
     await expectFocusInName(phone.page);
@@ -68,9 +69,7 @@ describeInBrowser("a round table from one laptop, over plain HTTP", () => {
   const expectFocusInName = (page: Page): Promise<void> => page.locator("input[autocomplete=name]:focus").waitFor();
 
   it("leads from the printed link to a vote of twelve phones, and to its conclusions", async () => {
-    const laptop = await open(meeting.link.replace(new URL(meeting.link).origin, meeting.origin), {
-      viewport: { width: 1366, height: 768 },
-    });
+    const laptop = await open(meeting.link, { viewport: { width: 1366, height: 768 } });
     const chair = laptop.page;
     const press = (name: string, within = chair.locator("body")) =>
       within.getByRole("button", { name, exact: true }).click();
@@ -93,14 +92,14 @@ describeInBrowser("a round table from one laptop, over plain HTTP", () => {
     await step("the hall shows a QR code with the address for phones", async () => {
       [hall] = await Promise.all([laptop.context.waitForEvent("page"), press("Hall screen")]);
       await hall.locator(".hall-join svg.qr").waitFor();
-      expect(await qrOn(hall)).toMatch(new RegExp(`^${meeting.origin}/join/[A-Z]{6}-[A-Z]{10}$`));
+      expect(await qrOn(hall)).toMatch(new RegExp(`^${meeting.origin}/join/#[A-Z]{6}-[A-Z]{10}$`));
       expect(await qrOn(chair)).toBe(await qrOn(hall));
     });
 
-    await step("twelve phones ask, with three touches each", async () => {
+    await step("twelve phones ask, with four touches each", async () => {
       const link = await qrOn(hall);
       for (const country of COUNTRIES) phones.push(await askToJoin(link, country));
-      for (const page of [chair, hall, phones[0]!.page]) expect(await page.evaluate("isSecureContext")).toBe(false);
+      for (const page of [chair, hall, phones[0]!.page]) expect(await page.evaluate("isSecureContext")).toBe(true);
       await chair.getByRole("heading", { name: "12 people are waiting" }).waitFor();
       const number = await phones[10]!.page.locator(".join-number").innerText();
       await expectText(chair.getByRole("listitem").filter({ hasText: "Senegal" }), number);
@@ -110,7 +109,7 @@ describeInBrowser("a round table from one laptop, over plain HTTP", () => {
     await step("one click admits them", async () => {
       await press("Admit 12");
       for (const { page } of phones) await page.waitForURL(/\/table\//);
-      expect(phones.map(({ touchCount }) => touchCount)).toEqual(COUNTRIES.map(() => 3));
+      expect(phones.map(({ touchCount }) => touchCount)).toEqual(COUNTRIES.map(() => 4));
       await expectText(hall.locator(".hall-present"), /12 delegations are present[^]*Angola[^]*Zambia/);
       expect(await hall.locator("body").innerText()).not.toContain("Delegate of");
       await expectAccessible(hall, "the hall");
@@ -131,7 +130,7 @@ describeInBrowser("a round table from one laptop, over plain HTTP", () => {
       const last = phones.at(-1)!;
       await last.page.close();
       const pages = [...phones.slice(0, -1).map(({ page }) => page), await last.context.newPage()];
-      await pages.at(-1)!.goto(chair.url());
+      await pages.at(-1)!.goto(pages[0]!.url());
       await pages.at(-1)!.getByRole("button", { name: "Continue as Delegate of ZM" }).tap();
       for (const [index, page] of pages.entries()) {
         await choose(page, index < 9 ? "FOR" : "AGAINST");
@@ -156,9 +155,9 @@ describeInBrowser("a round table from one laptop, over plain HTTP", () => {
 
     await step("the used link and a new tab of the chair offer the way back in", async () => {
       await expectText(chair.locator("header.strip"), "Ada Banda");
-      // The printed link has another origin than the chair has used here, so the browser remembers nothing there.
+      // The browser remembers nothing at another origin.
       for (const [url, way] of [
-        [meeting.link, /npm run meeting -- --new-link/],
+        [meeting.link.replace("127.0.0.1", "localhost"), /npm run meeting -- --new-link/],
         [chair.url(), /Continue as .?Ada Banda/],
       ] as const) {
         const tab = await laptop.context.newPage();

@@ -1,28 +1,11 @@
 // Covers: clients/sdk/ features/pasting/
-import { spawnSync } from "node:child_process";
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { beforeAll, expect, it } from "@jest/globals";
 import { expectSuccess } from "../support/presentation.js";
 import { useServer } from "../support/server.js";
 import { type DelegateRoundTable, openDelegateRoundTable, voteOf } from "./delegate-round-table.js";
 import { demoRoundTableId, expectValue } from "./environment.js";
 import { openNetwork } from "./network.js";
-import { WebDriver } from "./webdriver.js";
-
-const BROWSERS = [
-  {
-    name: "Firefox",
-    programs: ["firefox-esr", "geckodriver"],
-    command: ["geckodriver", "--websocket-port=0"],
-    // Without DNS, Firefox does not reach the services of Mozilla.
-    capabilities: { "moz:firefoxOptions": { args: ["-headless"], prefs: { "network.dns.disabled": true } } },
-  },
-  {
-    name: "WebKit",
-    programs: ["WebKitWebDriver", "xvfb-run"],
-    command: ["xvfb-run", "--auto-servernum", "WebKitWebDriver"],
-    capabilities: {},
-  },
-];
+import { describeIn, FIREFOX, WEBKIT, type WebDriver } from "./webdriver.js";
 
 const server = useServer({ DEMO: "on" });
 let roundTable: DelegateRoundTable;
@@ -33,16 +16,10 @@ beforeAll(async () => {
   });
 });
 
-for (const { name, programs, command, capabilities } of BROWSERS) {
-  const missing = programs.filter((program) => spawnSync("which", [program]).status !== 0).join(" and ");
-  const hint = `${name} is not tested without ${missing}. Run: bash .ci/install-tools all`;
-  if (missing && process.env["REQUIRE_SERVICES"] === "1") throw new Error(hint);
-  if (missing) console.warn(`SKIPPED: ${hint}`);
-
-  (missing ? describe.skip : describe)(`the delegate page in ${name}`, () => {
+for (const kind of [FIREFOX, WEBKIT]) {
+  describeIn(kind, "the delegate page", {}, (started) => {
     let browser: WebDriver;
-    beforeAll(() => (browser = new WebDriver()).start(command, capabilities));
-    afterAll(() => browser.close());
+    beforeAll(() => void (browser = started()));
 
     it.each(["with", "without"])("shows a ballot when it opens, and votes, %s WebSockets", async (how) => {
       const network = await openNetwork(Number(new URL(server.url).port));
@@ -91,7 +68,7 @@ for (const { name, programs, command, capabilities } of BROWSERS) {
       const fields = "recommendation { id currentVersion { paragraphs { paragraphId } } }";
       const kenya = await server.signIn("demo-delegate-ke");
       const { recommendation } = await expectSuccess(
-        kenya.mutate("proposeRecommendation", { agendaItemId: itemId, title: name, text }, fields),
+        kenya.mutate("proposeRecommendation", { agendaItemId: itemId, title: kind.name, text }, fields),
       );
       const focus = { recommendationId: recommendation.id, ...recommendation.currentVersion.paragraphs[0] };
       await expectSuccess(chair.mutate("focusParagraph", focus));

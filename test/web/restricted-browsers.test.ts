@@ -19,16 +19,16 @@ describeInBrowser("a browser that lacks something", () => {
   const errors: string[] = [];
   let browser: Browser;
   beforeAll(async () => {
-    browser = await launchBrowser(["--host-resolver-rules=MAP rotunda.test 127.0.0.1"]);
+    browser = await launchBrowser();
   });
   afterEach(() => expect(errors.splice(0)).toEqual([]));
   afterAll(() => browser?.close());
 
-  async function open(path: string, script = "", hostname = "127.0.0.1"): Promise<Page> {
+  async function open(path: string, script = ""): Promise<Page> {
     const page = await browser.newPage();
     page.on("pageerror", (error) => errors.push(error.stack ?? error.message));
     await page.addInitScript(script);
-    await page.goto(Object.assign(new URL(path, server.url), { hostname }).href);
+    await page.goto(new URL(path, server.url).href);
     return page;
   }
 
@@ -68,8 +68,8 @@ describeInBrowser("a browser that lacks something", () => {
     await page.close();
   });
 
-  it("copies over plain HTTP, also in a dialog, and says so if it cannot", async () => {
-    const page = await open("/en", "", "rotunda.test");
+  it("copies without the clipboard API, which plain HTTP lacks, also in a dialog, and says so if it cannot", async () => {
+    const page = await open("/en", "delete Navigator.prototype.clipboard");
     const address = await showCalendarAddress(page);
     expect(await page.evaluate("'clipboard' in navigator")).toBe(false);
     const dialog = page.getByRole("dialog");

@@ -1,10 +1,44 @@
-import { type ChildProcess, spawn } from "node:child_process";
+import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { afterAll, beforeAll, describe } from "@jest/globals";
 import { freePort } from "../support/server-process.js";
 import { eventually } from "./environment.js";
+
+export const FIREFOX = {
+  name: "Firefox",
+  programs: ["firefox-esr", "geckodriver"],
+  command: ["geckodriver", "--websocket-port=0"],
+  // Without DNS, Firefox does not reach the services of Mozilla.
+  capabilities: { "moz:firefoxOptions": { args: ["-headless"], prefs: { "network.dns.disabled": true } } } as object,
+};
+export const WEBKIT = {
+  name: "WebKit",
+  programs: ["WebKitWebDriver", "xvfb-run"],
+  command: ["xvfb-run", "--auto-servernum", "WebKitWebDriver"],
+  capabilities: {},
+};
+
+/** Like `describe`, with a browser that runs during its tests. Skipped with a warning if its programs are missing. */
+export function describeIn(
+  { name, programs, command, capabilities }: typeof FIREFOX,
+  subject: string,
+  more: object,
+  define: (browser: () => WebDriver) => void,
+): void {
+  const missing = programs.filter((program) => spawnSync("which", [program]).status !== 0).join(" and ");
+  const hint = `${name} is not tested without ${missing}. Run: bash .ci/install-tools all`;
+  if (missing && process.env["REQUIRE_SERVICES"] === "1") throw new Error(hint);
+  if (missing) console.warn(`SKIPPED: ${hint}`);
+  (missing ? describe.skip : describe)(`${subject} in ${name}`, () => {
+    let browser: WebDriver;
+    beforeAll(() => (browser = new WebDriver()).start(command, { ...capabilities, ...more }));
+    afterAll(() => browser.close());
+    define(() => browser);
+  });
+}
 
 /** A browser that is controlled over W3C WebDriver. Playwright needs its own builds of Firefox and WebKit. */
 export class WebDriver {
@@ -38,6 +72,10 @@ export class WebDriver {
 
   async click(selector: string): Promise<void> {
     await this.send(`/element/${await this.find(selector)}/click`, {});
+  }
+
+  async type(selector: string, text: string): Promise<void> {
+    await this.send(`/element/${await this.find(selector)}/value`, { text });
   }
 
   /** Presses a letter together with Ctrl. */

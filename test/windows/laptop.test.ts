@@ -73,13 +73,10 @@ it("holds a meeting, and continues it from a backup", async () => {
   const heads = await table.join("ZM", "KE");
   const ballotId = await table.openBallot({ mode: "SECRET" });
 
-  await step("a secret ballot has its key in the profile until the close", async () => {
-    const keys = join(APP_DATA, ".meeting/keys");
-    expect(readdirSync(keys)).toEqual(["ballots", ...KEYS]);
-    expect(readdirSync(join(keys, "ballots"))).toEqual([expect.stringContaining(ballotId)]);
+  await step("a secret ballot has its key in no file", async () => {
+    expect(readdirSync(join(APP_DATA, ".meeting/keys"))).toEqual(KEYS);
     for (const head of heads) await castSecretVote(head, ballotId, (await optionsOf(head, ballotId)).FOR);
     await table.decide(ballotId);
-    await eventually(() => readdirSync(join(keys, "ballots")).length === 0);
   });
 
   await step("the commands that it has printed work as they are", async () => {

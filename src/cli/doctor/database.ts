@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import type { Client } from "pg";
-import { type Config, isLoopback } from "../../config.js";
+import type { Config } from "../../config.js";
 import { EmbeddedUnavailable } from "../../embedded-postgres/errors.js";
 import { secrecyProblems } from "../../platform/database/settings-check.js";
 import { DEMO_IN_MEETING } from "../../server/meeting/hints.js";
@@ -123,7 +123,7 @@ async function* checkTables(config: Config, client: Client): AsyncFindings {
     const advice = (await otherNodes(client, config.databaseUrl ?? "")) ?? "Make a backup before.";
     yield warning("tables", `The next start changes them (${pending.join(", ")}). ${advice}`);
   } else yield ok("tables", "They are up to date.");
-  if ((await hasDemo(client)) && (config.production || config.meeting || !isLoopback(config.host)))
+  if ((await hasDemo(client)) && !config.isLocal)
     yield error(SUBJECT, "The database contains the demo, whose access codes are public. Use another database.");
   yield* checkKeysOfDatabase(config, client);
   if (pending.length === 0) yield* checkBallotKeys(config, client);

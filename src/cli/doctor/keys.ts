@@ -7,19 +7,16 @@ import { fingerprintsOf, requireSameKeys, storedFingerprints, WrongKeys } from "
 import { KEY_FILES, loadKeys, notPrivate, requirePrivateFolder } from "../../platform/auth/keys.js";
 import { commandLine } from "../../platform/package-root.js";
 import { canBePrivate, isPrivateFile } from "../../platform/sealing/private-files.js";
-import { directoryIdOf, listKeys, readMaster } from "../../platform/sealing/key-store.js";
-import { type AsyncFindings, error, type Findings, ok, warning } from "./finding.js";
+import { KeyFolder } from "../../platform/sealing/key-files.js";
+import { keyPlacesInUse } from "../../platform/sealing/key-places.js";
+import { directoryIdOf, listKeys, readMaster, type StoredKey } from "../../platform/sealing/key-store.js";
+import { type AsyncFindings, error, type Finding, type Findings, ok, warning } from "./finding.js";
 import { tryFolder } from "./try-folder.js";
 
 const NO_SECRET_BALLOTS = "Secret ballots are not possible.";
 
 export function* checkKeys({ keyDir, ballotKeyDir, production }: Config): Findings {
-  const folderProblem = canBePrivate(ballotKeyDir)
-    ? tryFolder(ballotKeyDir)
-    : `${ballotKeyDir} is outside of your profile.`;
-  yield folderProblem
-    ? error("BALLOT_KEY_DIR", `${folderProblem} ${NO_SECRET_BALLOTS} Choose a folder that the server can write to.`)
-    : ok("BALLOT_KEY_DIR", `This user can write the keys of secret ballots to ${ballotKeyDir}.`);
+  yield checkBallotKeyDir(ballotKeyDir);
   requirePrivateFolder(keyDir);
   const files = KEY_FILES.map((name) => join(keyDir, name)).filter((path) => existsSync(path));
   if (files.length === 0 && !production) {
@@ -39,19 +36,39 @@ export function* checkKeys({ keyDir, ballotKeyDir, production }: Config): Findin
   );
 }
 
-/** Compares the keys in BALLOT_KEY_DIR with the secret ballots in the database. */
-export async function* checkBallotKeys({ ballotKeyDir }: Config, client: Client): AsyncFindings {
+function checkBallotKeyDir(folder: string | null): Finding {
+  if (folder === null)
+    return ok(
+      "BALLOT_KEY_DIR",
+      "The keys of secret ballots stay in the server's memory. Do not stop it while one is open.",
+    );
+  const problem = canBePrivate(folder) ? tryFolder(folder) : `${folder} is outside of your profile.`;
+  return problem
+    ? error("BALLOT_KEY_DIR", `${problem} ${NO_SECRET_BALLOTS} Choose a folder that the server can write to.`)
+    : ok("BALLOT_KEY_DIR", `This user can write the keys of secret ballots to ${folder}.`);
+}
+
+/** Compares the keys of secret ballots with the ballots in the database, and the places where the servers keep them. */
+export async function* checkBallotKeys({ ballotKeyDir, formerBallotKeyDir }: Config, client: Client): AsyncFindings {
+  if ((await keyPlacesInUse(queriesOf(client))).length > 1)
+    yield error(
+      "BALLOT_KEY_DIR",
+      `The running servers do not share it. ${NO_SECRET_BALLOTS} Give all of them the same folder.`,
+    );
+  if (ballotKeyDir === null) return;
+  const storedKeys = (): StoredKey[] =>
+    [ballotKeyDir, formerBallotKeyDir].flatMap((folder) => (folder === null ? [] : listKeys(new KeyFolder(folder))));
   // The folder is read before and after the query, because ballots can open and close meanwhile.
-  const before = listKeys(ballotKeyDir);
+  const before = storedKeys();
   const { rows: ballots } = await client.query<{ id: string; isOpen: boolean }>(
     `SELECT b.id, b.closed_at IS NULL AS "isOpen" FROM ballot b JOIN ballot_seal s ON s.ballot_id = b.id`,
   );
-  const withKey = new Set([...before, ...listKeys(ballotKeyDir)].map(({ id }) => id));
+  const withKey = new Set([...before, ...storedKeys()].map(({ id }) => id));
   // No error, because backups never contain these keys, and a restore drill must pass.
   for (const { id } of ballots.filter((ballot) => ballot.isOpen && !withKey.has(ballot.id)))
     yield warning(
       "BALLOT_KEY_DIR",
-      `The key of the open secret ballot ${id} is missing in ${ballotKeyDir}. Give all servers the same folder, restore the file, or cancel the ballot.`,
+      `The key of the open secret ballot ${id} is missing in ${ballotKeyDir}. Give all servers the same folder, or cancel the ballot and repeat it.`,
     );
   const { rows } = await client.query<{ identity: string }>("SELECT identity FROM live_incarnation");
   for (const key of before)

@@ -1,4 +1,5 @@
-import { type Config, isLoopback } from "../../config.js";
+import type { Config } from "../../config.js";
+import { isLoopback } from "../../platform/http/network.js";
 import { TokenError } from "../../extensions/mail/fetch-access-token.js";
 import { greetingName, type MailSettings } from "../../extensions/mail/mail-settings.rules.js";
 import { MailPauseReason } from "../../extensions/mail/mail.enums.js";

@@ -1,7 +1,6 @@
 import type { Config } from "../../config.js";
 import { locateBinaries } from "../../embedded-postgres/binaries.js";
 import { IS_WINDOWS } from "../../platform/shell.js";
-import { unencryptedWarning } from "../../server/meeting/hints.js";
 import { MeetingNetwork } from "../../server/meeting/network.js";
 import { messageOf } from "../command.js";
 import { howToInstall, installedPrograms } from "../postgresql-programs.js";
@@ -17,15 +16,8 @@ export async function* checkMeeting(config: Config): AsyncFindings {
   const { origin, isDoubtful, advice } = network.reach();
   const reach = [origin ? `Phones get the address ${origin}.` : "There is no address for phones.", ...advice];
   yield (isDoubtful ? warning : ok)("address", [...reach, ...(isDoubtful ? [] : [TRY_A_PHONE])].join(" "));
-  if (config.isUnencrypted) yield warning("TLS", unencryptedWarning(config).join(" "));
-  else if (network.certificate)
-    yield ok(
-      "TLS",
-      `The certificate is valid until ${network.certificate.expiresAt.toISOString()}. Only a phone shows whether phones trust it.`,
-    );
-  else if (config.trustProxy)
-    yield ok("TRUST_PROXY", "It is on. TLS is left to the proxy of PUBLIC_URL, which was not tried.");
-  else yield warning("TRUST_PROXY", "It is off. Set it to on; otherwise everybody shares the limits of the proxy.");
+  const isWeak = config.encryption === "none" || (config.encryption === "proxy" && !config.trustProxy);
+  yield (isWeak ? warning : ok)("TLS", network.protection().join(" "));
 }
 
 /** The embedded PostgreSQL from npm comes without them. */

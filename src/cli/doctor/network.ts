@@ -27,9 +27,9 @@ export async function* checkPort({ host, port, meeting }: Config): AsyncFindings
 async function readiness(host: string, port: number, mayUseTls: boolean): Promise<string | null> {
   try {
     const target = `${host.includes(":") ? `[${host}]` : host}:${port}/readyz`;
-    const { status } = (await readJson(get, `http://${target}`).catch((cause: Error) =>
-      mayUseTls ? readJson(getOverTls, `https://${target}`) : Promise.reject(cause),
-    )) as { status: string };
+    const overHttp = (): Promise<unknown> => readJson(get, `http://${target}`);
+    const answer = mayUseTls ? readJson(getOverTls, `https://${target}`).catch(overHttp) : overHttp();
+    const { status } = (await answer) as { status: string };
     return ["ok", "disk full", "unavailable"].includes(status) ? status : null;
   } catch {
     return null;

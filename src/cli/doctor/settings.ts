@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { diffChars } from "diff";
-import { type Config, isLoopback, VARIABLE_NAMES } from "../../config.js";
+import { type Config, VARIABLE_NAMES } from "../../config.js";
 import { PDF_FONTS, PDF_MISSING } from "../../domain/documents/available-files.js";
 import { isClone, packageFile, packageRoot } from "../../platform/package-root.js";
 import { isPrivateFile, privacyRemedy } from "../../platform/sealing/private-files.js";
@@ -36,12 +36,12 @@ export function* checkSettings(config: Config, environment: NodeJS.ProcessEnv): 
   }
   for (const origin of config.allowedOrigins.filter((one) => !URL.canParse(one) || new URL(one).origin !== one))
     yield error("ALLOWED_ORIGINS", `${origin} matches no page. Write it like https://example.org, without a path.`);
-  if (!config.production && !config.meeting && !isLoopback(config.host))
+  if (!config.meeting && config.encryption === "none")
     yield warning(
-      "NODE_ENV",
-      "Other machines can reach this server, but it is not in production. Set NODE_ENV=production.",
+      "TRUST_PROXY",
+      "It is off, so secret ballots are refused, and others on the network may read every request. Put a proxy with TLS in front of the server, and set it to on.",
     );
-  if (config.production && !config.trustProxy)
+  else if (config.production && !config.trustProxy)
     yield warning(
       "TRUST_PROXY",
       "It is off. Behind a reverse proxy, set it to on; otherwise everybody shares the limits of the proxy's address.",

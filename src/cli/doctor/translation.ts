@@ -1,4 +1,5 @@
-import { type Config, isLoopback } from "../../config.js";
+import type { Config } from "../../config.js";
+import { isLoopback } from "../../platform/http/network.js";
 import type { EngineFailure, EngineResult } from "../../domain/translation-desk/engine/engine-failure.rules.js";
 import type { EngineSettings } from "../../domain/translation-desk/engine/engine-settings.rules.js";
 import { WITHOUT_THINKING } from "../../domain/translation-desk/engine/request-fields.rules.js";
@@ -15,7 +16,7 @@ const GUIDE = "docs/operating/machine-translation.md";
 export async function* checkTranslationEngine({ translationEngine: engine }: Config): AsyncFindings {
   if (engine === null) return;
   const { protocol, hostname } = new URL(engine.destination);
-  if (protocol === "http:" && !isLoopback(hostname.replaceAll(/[[\]]/g, "")))
+  if (protocol === "http:" && !isLoopback(hostname))
     yield warning(
       "TRANSLATION_URL",
       `The words of delegates travel unencrypted to ${engine.destination}. Use https, unless nobody else can read that network.`,

@@ -111,8 +111,14 @@ export const ballotModule: DomainModule = {
     "OpenBallotSuccess.warnings": (_, __, { ballot }: { ballot: Ballot }) => ballot.warnings,
     "OpenMotionSuccess.warnings": (_, __, { motion }: { motion: Motion }) => motion.ballot.warnings,
   },
-  create({ transactions, keys, keyStore, isDurable, isUnencrypted, log }) {
-    const sealing = new SealingService(transactions, keyStore, log, isDurable, isUnencrypted);
+  create({ transactions, keys, keyStore, isDurable, encryption, log }) {
+    const sealing = new SealingService(
+      transactions,
+      keyStore,
+      log,
+      isDurable,
+      encryption === "none" || encryption === "self-signed",
+    );
     const opening = new BallotOpeningService(transactions, sealing);
     const closing = new BallotClosingService(transactions, sealing);
     const congestion = new Congestion();

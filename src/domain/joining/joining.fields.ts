@@ -11,6 +11,7 @@ import { mayManage } from "../conference/conference.policy.js";
 import { Country } from "../conference/countries/country.types.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { Participation } from "../conference/participation.entity.js";
+import type { Resources } from "../domain-module.js";
 import type { AskingService } from "./asking.service.js";
 import { JoinRequest } from "./join-request.entity.js";
 import { JoinObstacle } from "./joining.enums.js";
@@ -34,7 +35,7 @@ import type { StarterService } from "./starter.service.js";
 
 @Resolver(() => Conference)
 export class ConferenceJoiningResolver {
-  constructor(private readonly publicOrigin: () => string | null) {}
+  constructor(private readonly server: Pick<Resources, "publicOrigin" | "isMeeting" | "encryption">) {}
 
   @shareable
   @FieldResolver(() => JoiningObject, { description: "Whether and how people can ask to join." })
@@ -45,8 +46,10 @@ export class ConferenceJoiningResolver {
     return {
       isOpen: open !== null,
       code: shown && shown.code,
-      path: shown && `/join/${longCodeOf(shown)}`,
-      origin: this.publicOrigin(),
+      // The first request of a phone to a meeting is not encrypted, and browsers do not send the fragment.
+      path: shown && `/join/${this.server.isMeeting ? "#" : ""}${longCodeOf(shown)}`,
+      origin: this.server.publicOrigin(),
+      isUnencrypted: this.server.isMeeting && this.server.encryption === "none",
       expiresAt: open && open.expiresAt,
       allowsNewCountries: joining?.allowsNewCountries ?? false,
     };

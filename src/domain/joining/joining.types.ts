@@ -20,7 +20,8 @@ export class JoiningObject {
 
   @Field(() => String, {
     nullable: true,
-    description: "The path of the link for a QR code, such as /join/HQWRPX-BCDFGHJKLM; null if `code` is.",
+    description:
+      "The path of the link for a QR code, such as /join/HQWRPX-BCDFGHJKLM; null if `code` is. A meeting from one laptop puts a # before the last part.",
   })
   path!: string | null;
 
@@ -30,6 +31,12 @@ export class JoiningObject {
       "Where phones reach the web app, such as https://example.org. Null if the server does not know: use the origin of the page then.",
   })
   origin!: string | null;
+
+  @Field(() => Boolean, {
+    description:
+      "True in a meeting that was started with --unencrypted, where others on the network can take over sessions.",
+  })
+  isUnencrypted!: boolean;
 
   @Field(() => Date, { nullable: true, description: "When the code expires; null unless it is open." })
   expiresAt!: Date | null;

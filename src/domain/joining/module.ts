@@ -56,7 +56,7 @@ export const joiningModule: DomainModule = {
       return signedIn;
     },
   },
-  create({ database, transactions, keys, codes, signIns, hooks, publicOrigin, isMeeting }) {
+  create({ database, transactions, keys, codes, signIns, hooks, publicOrigin, isMeeting, encryption }) {
     const asking = new AskingService(database, keys);
     const loader = new ConferenceLoader(transactions, codes, hooks);
     const administration = new AdministrationService(transactions, keys);
@@ -66,7 +66,7 @@ export const joiningModule: DomainModule = {
     return {
       resolvers: [
         new JoiningMutations(starting, starters, asking, new StructureService(transactions, codes, hooks)),
-        new ConferenceJoiningResolver(publicOrigin),
+        new ConferenceJoiningResolver({ publicOrigin, isMeeting, encryption }),
         new JoinRequestResolver(),
         new JoiningInvitationResolver(asking),
         new OwnJoinRequestResolver(asking),

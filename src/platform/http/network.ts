@@ -2,6 +2,9 @@ import { createHash, timingSafeEqual } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import { isIPv6 } from "node:net";
 
+/** What encrypts the requests of other machines. "proxy" also stands for a server that they cannot reach without one. */
+export type Encryption = "certificate" | "self-signed" | "proxy" | "none";
+
 /**
  * Returns the client's address, for limits per address. With `trustProxy`, it is the last entry of X-Forwarded-For, which
  * the proxy added.
@@ -26,14 +29,27 @@ export function networkOf(address: string): string {
   return [...start!, ...zeros, ...(end ?? [])].slice(0, 4).join(":");
 }
 
-const LOOPBACK = /^(::ffff:)?127\.|^::1$/;
+/** Takes an address or a host name, also that of a URL. */
+export function isLoopback(host: string): boolean {
+  return /^(localhost|(::ffff:)?127(\.\d{1,3}){3}|::1|\[::1\])$/i.test(host);
+}
+
+const PROXY_HEADERS = ["forwarded", "via", "x-forwarded-for", "x-forwarded-host", "x-forwarded-proto", "x-real-ip"];
+
+/**
+ * Returns whether a program on this machine has sent the request, and not for somebody else. A proxy adds one of its headers,
+ * passes on a foreign host name, or speaks HTTP/1.0. The host name also gives away a foreign page whose name leads here.
+ */
+export function isFromThisMachine({ headers, httpVersion, socket }: IncomingMessage): boolean {
+  const isDirect = httpVersion !== "1.0" && PROXY_HEADERS.every((name) => headers[name] === undefined);
+  return isDirect && isLoopback(socket.remoteAddress ?? "") && isLoopback((headers.host ?? "").replace(/:\d+$/, ""));
+}
 
 /** Requires the token if one is configured. Otherwise allows only requests from this machine that used no proxy. */
-export function mayReadMetrics({ headers, socket }: IncomingMessage, token: string | null): boolean {
-  if (token === null)
-    return LOOPBACK.test(socket.remoteAddress ?? "") && !headers["x-forwarded-for"] && !headers["forwarded"];
+export function mayReadMetrics(request: IncomingMessage, token: string | null): boolean {
+  if (token === null) return isFromThisMachine(request);
   const given = createHash("sha256")
-    .update(headers.authorization ?? "")
+    .update(request.headers.authorization ?? "")
     .digest();
   return timingSafeEqual(given, createHash("sha256").update(`Bearer ${token}`).digest());
 }

@@ -20,7 +20,15 @@ import { sendJson } from "./send-json.js";
  */
 export type Readiness = "ok" | "disk full" | "unavailable";
 
+/** Keeps some requests away from everything that the server has. */
+export interface Entrance {
+  admits(request: IncomingMessage): boolean;
+  turnAway(request: IncomingMessage, response: ServerResponse): void;
+}
+
 export interface RequestHandlerOptions extends GraphQLRequestOptions {
+  /** Null if all requests are served. */
+  readonly entrance: Entrance | null;
   /** Whether clients may read the schema. */
   readonly introspection: boolean;
   readonly playground: Playground | null;
@@ -94,6 +102,7 @@ async function handle(
   const record = recordOf(request);
   if (FIXED_PATHS.has(path)) record.route = path;
   response.setHeader("X-Content-Type-Options", "nosniff");
+  if (options.entrance?.admits(request) === false) return options.entrance.turnAway(request, response);
   if (path === "/healthz") return sendJson(response, 200, { status: "ok" });
   if (path === "/readyz") {
     const status = await options.readiness();

@@ -41,7 +41,8 @@ export interface SocketsOptions {
   readonly endedSessions: (sessionIds: readonly string[]) => Promise<string[]>;
   readonly makeContext: (principal: Principal | null, clientAddress: string, record: RequestRecord) => Context;
   readonly clientAddressOf: (request: IncomingMessage) => string;
-  readonly allowsOrigin: (request: IncomingMessage) => boolean;
+  /** Whether this client, and the page that it shows, may open a socket. */
+  readonly admits: (request: IncomingMessage) => boolean;
   readonly mask: (formatted: GraphQLFormattedError, thrown: unknown) => GraphQLFormattedError;
   /**
    * Starts a subscription, which writes its messages to `operation`. Returns errors, or an iterator that yields nothing
@@ -139,7 +140,7 @@ export class Sockets {
     const refusal =
       path !== "/graphql"
         ? "404 Not Found"
-        : !this.options.allowsOrigin(request)
+        : !this.options.admits(request)
           ? "403 Forbidden"
           : !this.open.makeRoom()
             ? "503 Service Unavailable"

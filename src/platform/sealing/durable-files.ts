@@ -8,7 +8,7 @@ import { IS_WINDOWS } from "../shell.js";
  * Writes a new file and returns when it is safely on the disk. Throws if the file exists. A crash can leave an
  * incomplete file.
  */
-export function writeDurably(path: string, content: Buffer): void {
+function writeDurably(path: string, content: Buffer): void {
   const file = openSync(path, "wx", 0o600);
   try {
     writeFileSync(file, content); // unlike writeSync, it throws if the disk has room for only a part

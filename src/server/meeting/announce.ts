@@ -5,7 +5,7 @@ import { PDF_FONTS, PDF_MISSING } from "../../domain/documents/available-files.j
 import type { Resources } from "../../domain/domain-module.js";
 import { packageFile } from "../../platform/package-root.js";
 import { issueLink, LINK_MINUTES } from "./administrator.js";
-import { commandLineFor, unencryptedWarning } from "./hints.js";
+import { commandLineFor } from "./hints.js";
 import type { MeetingNetwork, Reach } from "./network.js";
 
 /** While a meeting runs, this file in its DATA_DIR has the origin for new links. */
@@ -18,18 +18,11 @@ export async function announceMeeting(config: Config, resources: Resources, netw
   const originFile = join(config.dataDir, ORIGIN_FILE);
   writeFileSync(originFile, network.ownOrigin());
   process.once("exit", () => rmSync(originFile, { force: true }));
-  const encryption = resources.isUnencrypted
-    ? paragraph("Warning", unencryptedWarning(config))
-    : paragraph("TLS", [
-        network.certificate
-          ? `The connection is encrypted. The certificate is valid until ${network.certificate.expiresAt.toISOString()}.`
-          : `Your proxy must encrypt the connection, and forward it to port ${network.port}.${config.trustProxy ? "" : " Set TRUST_PROXY=on."}`,
-      ]);
   return [
     "",
     linkText(await issueLink(resources, network.ownOrigin())),
     reachText({ ...network.reach(), origin: resources.publicOrigin() }),
-    encryption,
+    paragraph(config.encryption === "none" ? "Warning" : "TLS", network.protection()),
     ...(PDF_FONTS ? [] : [paragraph("Files", [PDF_MISSING])]),
     paragraph("Data", [
       config.databaseUrl

@@ -2,8 +2,9 @@ import { createPrivateKey, X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { isIP } from "node:net";
 import { createSecureContext } from "node:tls";
-import { type Config, ConfigError, isLoopback } from "../../config.js";
+import { type Config, ConfigError } from "../../config.js";
 import { isHostName } from "../../meeting-variables.js";
+import { isLoopback } from "../../platform/http/network.js";
 
 /** A certificate with its chain and its private key, both as PEM. */
 export interface Certificate {

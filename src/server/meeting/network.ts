@@ -1,8 +1,11 @@
 import { isIP, isIPv6 } from "node:net";
 import { networkInterfaces, release } from "node:os";
-import { type Config, isLoopback } from "../../config.js";
+import type { Config } from "../../config.js";
+import { isLoopback } from "../../platform/http/network.js";
+import type { TlsIdentity } from "../http-server.js";
 import { type Certificate, readCertificate } from "./certificate.js";
 import { chooseAddress, type Interfaces, type LocalAddress } from "./choose-address.js";
+import { ownCertificate } from "./own-certificate.js";
 
 /** Where phones reach a meeting, as sentences for the facilitator. */
 export interface Reach {
@@ -16,6 +19,7 @@ const ALL_INTERFACES = ["0.0.0.0", "::"];
 
 /** The addresses of a meeting. Each call looks at the interfaces again, because a laptop can change its Wi-Fi. */
 export class MeetingNetwork {
+  /** The one that the operator brings. */
   readonly certificate: Certificate | null;
   /** With PORT=0, set it as soon as the server listens. */
   port: number;
@@ -31,15 +35,33 @@ export class MeetingNetwork {
     this.port = config.port;
   }
 
-  /** Returns the origin for phones; null if they cannot reach this machine. */
+  /** Returns the certificate and key of the server; null without TLS. KEY_DIR must exist. */
+  async tlsIdentity(): Promise<TlsIdentity | null> {
+    const { encryption, keyDir } = this.config;
+    if (encryption !== "self-signed") return this.certificate;
+    const { chosen, others } = chooseAddress(this.readInterfaces());
+    const origin = this.publicOrigin();
+    const names = [origin && new URL(origin).hostname.replaceAll(/[[\]]/g, ""), chosen?.address];
+    const all = new Set([...names, ...others.map(({ address }) => address), "127.0.0.1"]);
+    return ownCertificate(
+      keyDir,
+      [...all].filter((name) => typeof name === "string"),
+    );
+  }
+
+  /**
+   * Returns the origin for phones; null if they cannot reach this machine. With a self-signed certificate, it is that of the
+   * page which explains the warning.
+   */
   publicOrigin(): string | null {
     return this.reach().origin;
   }
 
-  /** Returns the origin for the laptop's own browser. Requests to it are encrypted, or never leave the laptop. */
+  /** Returns the origin for the laptop's own browser, which gives no warning unless HOST excludes loopback. */
   ownOrigin(): string {
-    const { host, publicOrigin, isUnencrypted } = this.config;
-    if (!isUnencrypted) return publicOrigin ?? this.originOf(this.certificate!.hostName);
+    const { host, publicOrigin, encryption } = this.config;
+    if (encryption === "certificate" || encryption === "proxy")
+      return publicOrigin ?? this.originOf(this.certificate!.hostName);
     return this.originOf(ALL_INTERFACES.includes(host) ? "127.0.0.1" : host);
   }
 
@@ -68,6 +90,31 @@ export class MeetingNetwork {
     return { origin: this.originOf(chosen.address), isDoubtful: false, advice };
   }
 
+  /** Says how the requests of phones are protected. */
+  protection(): string[] {
+    switch (this.config.encryption) {
+      case "certificate":
+        return [
+          `The connection is encrypted. The certificate is valid until ${this.certificate!.expiresAt.toISOString()}.`,
+        ];
+      case "self-signed":
+        return [
+          "The connection is encrypted with a certificate that Rotunda makes, so each phone warns once.",
+          "The QR code leads to a page that says what to tap. Secret ballots need --certificate and --key.",
+        ];
+      case "proxy":
+        return [
+          `Your proxy must encrypt the connection, and forward it to port ${this.port}.`,
+          ...(this.config.trustProxy ? [] : [TRUST_THE_PROXY]),
+        ];
+      case "none":
+        return [
+          "The connection is not encrypted. Others on this network can read along and take over",
+          "a session, also to vote. Secret ballots are refused. Leave out --unencrypted if you can.",
+        ];
+    }
+  }
+
   /** The system cannot list them while it has no free file descriptor, for example. That must not end a meeting. */
   private readInterfaces(): Interfaces {
     try {
@@ -89,6 +136,8 @@ const IN_WSL = [
   "Start the meeting in Windows itself, or switch WSL to mirrored networking.",
 ];
 
+const TRUST_THE_PROXY = "Set TRUST_PROXY=on; otherwise everybody shares the limits of the proxy.";
+
 const NO_NETWORK =
   "This laptop seems to be in no network. Connect it to the Wi-Fi of the room; the meeting notices it.";
 
@@ -97,7 +146,7 @@ function onlyLoopback(host: string): string {
 }
 
 function named(origin: string, source: string): Reach {
-  const isDoubtful = isLoopback(new URL(origin).hostname.replaceAll(/[[\]]/g, ""));
+  const isDoubtful = isLoopback(new URL(origin).hostname);
   const advice = isDoubtful ? "Phones cannot reach it." : "It must lead to this laptop in the network of the phones.";
   return { origin, isDoubtful, advice: [`This address comes from ${source}. ${advice}`] };
 }

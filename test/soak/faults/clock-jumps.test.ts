@@ -133,7 +133,7 @@ describe("a key that looks old because the clock has jumped", () => {
 
   it("is not deleted while its secret ballot is being opened", async () => {
     const roundTable = await openRoundTable(await buildConference(server));
-    const folder = join(server.keyDir, "ballots");
+    const folder = server.ballotKeyDir;
     const others = new Set(readdirSync(folder));
     const waiting =
       "SELECT FROM pg_locks JOIN pg_stat_activity USING (pid) WHERE NOT granted AND datname = current_database()";

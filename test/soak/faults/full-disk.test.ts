@@ -88,7 +88,8 @@ describeWithDisks("a full disk", () => {
     const recommendationId = await propose(roundTable, "head-zm", { title: "Secret", text: "A text." });
     const open = (): Promise<string> =>
       openBallot({ ...roundTable, recommendationId }, { mode: "SECRET", idempotencyKey: "secret" });
-    const files = (): string[] => readdirSync(join(installation.keyDir, "ballots"));
+    const files = (): string[] =>
+      readdirSync(join(installation.keyDir, "ballots")).filter((name) => name !== "place-id");
     disks.fill("keys");
     await expect(open()).rejects.toThrow('"code":"UNAVAILABLE"');
     expect(files()).toEqual([]);

@@ -67,6 +67,7 @@ export class Installation implements TestServer {
     const settings = {
       DATABASE_URL: this.databaseUrl,
       KEY_DIR: this.keyDir,
+      BALLOT_KEY_DIR: join(this.keyDir, "ballots"), // on a disk that can fill up
       DATA_DIR: this.directory,
       PORT: String(port),
     };

@@ -29,6 +29,7 @@ const SHOWN = `query S($id: ID!) { ballot(id: $id) { state options { id choice }
 
 const directory = mkdtempSync(join(tmpdir(), "rotunda-secret-chaos-"));
 const [dataDir, keyDir] = [join(directory, "data"), join(directory, "keys")];
+const ballotKeyDir = join(directory, "ballots");
 const random = new SeededRandom(SEED);
 let server: ServerProcess;
 let environment: Record<string, string>;
@@ -39,7 +40,7 @@ const heads = new Map<string, Client>();
 /** How often each failure occurred. Without these failures the rounds would prove nothing. */
 const failures = { lostOpenings: 0, unansweredCasts: 0, partlyCast: 0, stillOpenAtClose: 0, keysWiped: 0 };
 
-const keysOnDisk = (): string[] => readdirSync(join(keyDir, "ballots")).filter((name) => name.endsWith(".key"));
+const keyFiles = (): string[] => readdirSync(ballotKeyDir).filter((name) => name.endsWith(".key"));
 const isKeyOf = (ballotId: string) => (name: string) => name.includes(ballotId);
 
 function databaseUrl(): string {
@@ -63,13 +64,20 @@ const PAUSES = `
     FOR EACH ROW EXECUTE FUNCTION chaos.pause('0.002')`;
 
 beforeAll(async () => {
-  const config = readConfig({ DATA_DIR: dataDir, KEY_DIR: keyDir, DEMO: "off" });
+  const config = readConfig({ DATA_DIR: dataDir, KEY_DIR: keyDir, BALLOT_KEY_DIR: ballotKeyDir, DEMO: "off" });
   const infrastructure = await openInfrastructure(config, { log: () => undefined });
   const adminCode = await createAdministrator(infrastructure);
   await infrastructure.database.source.query(PAUSES);
   await infrastructure.close();
   const port = String(await freePort());
-  environment = { DATA_DIR: dataDir, KEY_DIR: keyDir, DEMO: "off", PORT: port, LOG_LEVEL: "error" };
+  environment = {
+    DATA_DIR: dataDir,
+    KEY_DIR: keyDir,
+    BALLOT_KEY_DIR: ballotKeyDir,
+    DEMO: "off",
+    PORT: port,
+    LOG_LEVEL: "error",
+  };
   server = await startServer(environment);
   const signIn = async (code: string): Promise<Client> =>
     new Client(server.url, await new Client(server.url).accessToken(code));
@@ -107,10 +115,10 @@ async function killAndRestart(victim: Victim): Promise<void> {
   await Promise.race([server.exited, sleep(15_000, undefined, { ref: false })]);
   server.signal("SIGKILL");
   await server.exited;
-  const before = keysOnDisk().length;
-  for (const name of keysOnDisk()) utimesSync(join(keyDir, "ballots", name), 0, 0);
+  const before = keyFiles().length;
+  for (const name of keyFiles()) utimesSync(join(ballotKeyDir, name), 0, 0);
   server = await startServer(environment);
-  failures.keysWiped += before - keysOnDisk().length;
+  failures.keysWiped += before - keyFiles().length;
 }
 
 let texts = 0;
@@ -189,7 +197,7 @@ async function finish(ballotId: string, all: readonly IntendedVote[]): Promise<v
     paperCount: SEATS,
   });
   expect((await inBox(ballotId)).papers).toBe(0);
-  expect(keysOnDisk().filter(isKeyOf(ballotId))).toEqual([]);
+  expect(keyFiles().filter(isKeyOf(ballotId))).toEqual([]);
 }
 
 /** Checks that exactly the open ballots have a key. */
@@ -198,7 +206,7 @@ async function expectKeysOfOpenBallots(): Promise<void> {
     databaseUrl(),
     "SELECT id FROM ballot WHERE mode = 'SECRET' AND closed_at IS NULL",
   );
-  const names = keysOnDisk();
+  const names = keyFiles();
   expect(names).toHaveLength(open.length);
   for (const { id } of open) expect(names.filter(isKeyOf(id))).toHaveLength(1);
 }
@@ -207,7 +215,7 @@ async function killWhileOpening(victim: Victim, isFirst: boolean): Promise<void>
   const recommendationId = await newText();
   const opening = openSecret(recommendationId).catch(() => null);
   // The first kill comes between the creation of the key and the commit, so that the next start must delete a key.
-  if (isFirst) await eventually(() => keysOnDisk().length > 0);
+  if (isFirst) await eventually(() => keyFiles().length > 0);
   else await sleep(random.int(5, 300));
   await killAndRestart(victim);
   const answered = await opening;
@@ -258,7 +266,7 @@ describe("a secret ballot", () => {
     for (let round = 0; round < ROUNDS; round += 1)
       await mutations[round % 3]!(round % 2 === 0 ? "server" : "PostgreSQL", round < 3);
     console.info(`Chaos in ${ROUNDS} rounds: ${JSON.stringify(failures)}`);
-    expect(keysOnDisk()).toEqual([]);
+    expect(keyFiles()).toEqual([]);
     for (const what of ["lostOpenings", "partlyCast", "stillOpenAtClose", "keysWiped"] as const)
       expect([what, failures[what] > 0]).toEqual([what, true]);
   }, 240_000);
@@ -267,13 +275,13 @@ describe("a secret ballot", () => {
     const ballotId = (await openSecret(await newText())).ballot.id as string;
     const all = intendedVotes();
     await castAll(ballotId, await optionsOf(ballotId), all);
-    const [name] = keysOnDisk();
-    const key = readFileSync(join(keyDir, "ballots", name!));
+    const [name] = keyFiles();
+    const key = readFileSync(join(ballotKeyDir, name!));
     await finish(ballotId, all);
     // Simulates a kill between the commit and the deletion of the key.
-    writeFileSync(join(keyDir, "ballots", name!), key, { mode: 0o600 });
+    writeFileSync(join(ballotKeyDir, name!), key, { mode: 0o600 });
     await killAndRestart("server");
-    expect(keysOnDisk()).toEqual([]);
+    expect(keyFiles()).toEqual([]);
   });
 
   it("accepts no votes while its key is missing, and is counted when the key is back", async () => {
@@ -281,8 +289,8 @@ describe("a secret ballot", () => {
     const options = await optionsOf(ballotId);
     const all = intendedVotes();
     await castAll(ballotId, options, all.slice(0, 20));
-    const [name] = keysOnDisk();
-    const [kept, aside] = [join(keyDir, "ballots", name!), join(directory, name!)];
+    const [name] = keyFiles();
+    const [kept, aside] = [join(ballotKeyDir, name!), join(directory, name!)];
     server.signal("SIGKILL");
     await server.exited;
     renameSync(kept, aside);

@@ -138,7 +138,8 @@ async function beginConsideration(
 }
 
 async function requireSecrecy(tx: EntityManager, secrecy: SealingService): Promise<void> {
-  if (secrecy.isUnencrypted) refuse(new ModeNotAvailable(BallotMode.SECRET, REASONS.NO_CERTIFICATE, "NO_CERTIFICATE"));
+  if (secrecy.lacksCertificate)
+    refuse(new ModeNotAvailable(BallotMode.SECRET, REASONS.NO_CERTIFICATE, "NO_CERTIFICATE"));
   const fault = await secrecy.findProblem(tx);
   if (fault) refuse(new ModeNotAvailable(BallotMode.SECRET, fault));
 }

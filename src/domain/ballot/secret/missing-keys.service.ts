@@ -5,7 +5,7 @@ import { recordSealFault } from "./seal-faults.js";
 
 /**
  * Finds the open ballots whose keys this server lacks. Other servers may still have them, so the stored fault KEY_MISSING only
- * informs the clients: each server decides by its own disk. A server stores the fault once, and one with the key removes it.
+ * informs the clients: each server decides by its own keys. A server stores the fault once, and one with the key removes it.
  */
 export class MissingKeysService {
   /** The ballots for which this server has stored the fault. */
@@ -49,7 +49,7 @@ export class MissingKeysService {
     if (!isOpen || this.reported.has(ballotId)) return;
     this.reported.add(ballotId);
     this.log(
-      `the key of the open secret ballot ${ballotId} is missing in BALLOT_KEY_DIR: this server can neither accept its votes nor count it`,
+      `the key of the open secret ballot ${ballotId} is missing: this server can neither accept its votes nor count it`,
     );
   }
 

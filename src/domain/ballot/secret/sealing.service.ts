@@ -5,6 +5,7 @@ import type { Transaction, Transactions } from "../../../event-log/transactions.
 import { secrecyProblems } from "../../../platform/database/settings-check.js";
 import { storedFingerprints } from "../../../platform/auth/key-binding.js";
 import { Refusal, refuse } from "../../../platform/kernel/refusal.js";
+import { keyPlacesInUse } from "../../../platform/sealing/key-places.js";
 import type { KeyStore } from "../../../platform/sealing/key-store.js";
 import { open, seal } from "../../../platform/sealing/sealed-box.js";
 import type { Ballot } from "../ballot.entity.js";
@@ -25,6 +26,8 @@ const NO_KEY =
   "This server cannot seal votes. Its sealing key is missing, damaged or readable by other users, or it cannot write to BALLOT_KEY_DIR. The operator can find the cause with the command `doctor`.";
 const REPLACED_KEY =
   "This server still uses keys that were replaced with the command `admin adopt-keys`, so the other servers could not count its votes. The operator must restart it with the new KEY_DIR.";
+const KEYS_NOT_SHARED =
+  "The servers of this database do not share the keys of ballots, so some could not accept votes. The operator must give all of them the same BALLOT_KEY_DIR, and restart them.";
 
 /** All choices, in the order in which the API returns the options. */
 export const CHOICES = [VoteChoice.FOR, VoteChoice.AGAINST, VoteChoice.ABSTAIN];
@@ -49,14 +52,14 @@ export class SealingService {
     private readonly log: (message: string, error?: unknown) => void,
     /** If true, secret ballots are not available while the settings of the database risk losing committed votes. */
     private readonly isDurable = true,
-    /** If true, others on the network could read votes on their way to the server. */
-    readonly isUnencrypted = false,
+    /** If true, others on the network could read votes on their way, or pose as this server. */
+    readonly lacksCertificate = false,
   ) {
     this.missingKeys = new MissingKeysService(transactions, store, log);
   }
 
   async findObstacle(): Promise<SecretBallotObstacle | null> {
-    if (this.isUnencrypted) return SecretBallotObstacle.NO_CERTIFICATE;
+    if (this.lacksCertificate) return SecretBallotObstacle.NO_CERTIFICATE;
     return (await this.transactions.read((tx) => this.findProblem(tx))) ? SecretBallotObstacle.SERVER_SETTINGS : null;
   }
 
@@ -64,11 +67,13 @@ export class SealingService {
   async findProblem(tx: EntityManager): Promise<string | null> {
     if (!this.store?.isWritable()) return NO_KEY;
     if ((await storedFingerprints(tx)).sealingKey !== this.store.directoryId) return REPLACED_KEY;
+    const placeId = this.store.placeId();
+    if ((await keyPlacesInUse(tx)).some((inUse) => inUse !== placeId)) return KEYS_NOT_SHARED;
     const [fault] = await secrecyProblems(tx, this.isDurable);
     return fault ? `The settings of the database could reveal or lose votes: ${fault}.` : null;
   }
 
-  /** Creates the keys of a ballot. The private key is on disk when this resolves. Returns warnings for the chair. */
+  /** Creates the keys of a ballot. The private key is stored when this resolves. Returns warnings for the chair. */
   async createSeal(tx: EntityManager, ballot: Ballot): Promise<string[]> {
     await lockKey(tx, ballot.id);
     const publicKey = this.store!.createKeyPair(ownerOf(await storedIdentity(tx)), ballot.id);

@@ -23,7 +23,9 @@ registerEnumType(SecretBallotObstacle, {
   name: "SecretBallotObstacle",
   description: "Why a server refuses to open secret ballots.",
   valuesConfig: {
-    NO_CERTIFICATE: { description: "It has no certificate, so others on the network could read the votes." },
+    NO_CERTIFICATE: {
+      description: "Neither a certificate that phones trust nor a proxy protects the votes on their way.",
+    },
     SERVER_SETTINGS: {
       description: "Its keys or its database cannot keep votes safe. The operator's command `doctor` names the cause.",
     },

@@ -21,14 +21,15 @@ export function HallScreenDialog(props: {
   const open = useAction(SecretariatOpenHallScreenDocument);
   const times = useTimes();
   const origin = usePublicOrigin();
-  const [access, setAccess] = useState<{ readonly link: string; readonly expiresAt: string } | null>(null);
+  const [access, setAccess] = useState<{ link: string; linkHere: string; expiresAt: string } | null>(null);
   const [isAsking, setAsking] = useState(false);
   const createLink = async (replace: boolean): Promise<void> => {
     const outcome = await open.run({ input: { roundTableId, replace } });
     if (outcome?.kind !== "done") return;
     setAsking(false);
     const { accessCode, expiresAt } = outcome.success;
-    setAccess({ link: signInLink(accessCode, `/${language()}/hall/${roundTableId}`, origin), expiresAt });
+    const path = `/${language()}/hall/${roundTableId}`;
+    setAccess({ link: signInLink(accessCode, path, origin), linkHere: signInLink(accessCode, path), expiresAt });
   };
   return (
     <Dialog
@@ -43,7 +44,7 @@ export function HallScreenDialog(props: {
             {t("screen.replace")} …
           </button>
           {access ? (
-            <a className="button is-main" href={access.link} target="_blank" rel="noopener noreferrer">
+            <a className="button is-main" href={access.linkHere} target="_blank" rel="noopener noreferrer">
               {t("screen.open")}
             </a>
           ) : (
