@@ -44,7 +44,7 @@ describeInBrowser("regions that have their round tables", () => {
 
     await step("the dialog says who lacks a seat, and that of a colleague closes", async () => {
       for (const page of [desk, colleague]) await chooseAction(page, "Item", "Split by region …");
-      await expectText(dialog, /get a seat here.*Institute[^]*stay in the plenary.*United States/);
+      await expectText(dialog, /stay in the plenary.*Institute and United States/);
       await expectAccessible(desk, "the split");
       await hideNames.check();
       await confirm("Split into 2 regions");
@@ -52,8 +52,10 @@ describeInBrowser("regions that have their round tables", () => {
       await expectCount(colleague.getByRole("dialog"), 0);
       await expectText(colleague.locator(".facilitator"), /are meeting already/);
       await colleague.close();
-      await observer.waitForURL(`**/table/${tables.americas}`);
+      await expectText(observer.locator("main"), /your delegation has no seat there/);
       await expectText(desk.locator(".split-wall > .notice"), /United States/);
+      await change(secretariat, "changeSeats", { roundTableId: tables.americas, seatDelegationIds: [idOf("org")] });
+      await observer.waitForURL(`**/table/${tables.americas}`);
     });
 
     await step("a second split of the item keeps the names hidden", async () => {
@@ -185,7 +187,6 @@ describeInBrowser("regions that have their round tables", () => {
     await dialog.getByRole("radio", named("Priorities")).check();
     await dialog.getByLabel("Who leads Africa?").selectOption({ index: 2 });
     await dialog.getByRole("checkbox").check();
-    await expectText(dialog, "A lead sees who wrote each idea");
 
     await page.route("**/graphql", (route) =>
       route.request().postData()?.includes("SecretariatAppoint") ? route.abort() : route.continue(),

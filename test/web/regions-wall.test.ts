@@ -307,13 +307,8 @@ describeInBrowser("the wall of a split with a plan", () => {
       await expectCount(card("Busy").locator("[data-waiting]"), 0);
     });
 
-    await step("with hidden names, a warning comes before a lead", async () => {
-      await change(chair, "changeBreakout", { breakoutId: at("Few").breakoutId, hidesNames: true });
+    await step("an offer to lead can be declined", async () => {
       await change(heads["FJ"]!, "callChair", { roundTableId: at("Few").roundTableId, reason: "OFFER_TO_LEAD" });
-      await press(button(card("Few"), "Accept (Fiji)"));
-      await expectText(dialog, /sees who wrote each idea/);
-      await expectText(dialog.locator("option:checked"), "Fiji");
-      await press(button(dialog, "Cancel"));
       await press(button(card("Few"), "Decline (Fiji)"));
       await expectCount(card("Few").locator("[data-waiting]"), 0);
     });

@@ -197,7 +197,6 @@ describeInBrowser("regions, from an empty meeting", () => {
     await step("a delegate leads and votes from one phone", async () => {
       await cardOf("Africa").getByRole("button", { name: "Choose a lead" }).click();
       await dialog.getByRole("combobox").selectOption({ label: "Kenya, Delegate of KE" });
-      await expectText(dialog, /sees who wrote each idea, also when names are hidden/);
       await room.confirm("Let this person lead");
       const africa = await regionOf(people.get("GH")!);
       for (const title of ["Slow replies", "Database access"]) {

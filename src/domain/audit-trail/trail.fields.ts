@@ -10,6 +10,7 @@ import { shareable } from "../../platform/graphql/sharing.js";
 import { Conference } from "../conference/conference.entity.js";
 import { participationIn } from "../conference/conference.loaders.js";
 import { mayManage } from "../conference/conference.policy.js";
+import { Delegate } from "../conference/delegations/delegate.entity.js";
 import { Trail, TrailEntry, TrailHead, TrailKey } from "./trail.types.js";
 
 export const TrailEntryConnection = connectionOf(TrailEntry, "TrailEntry");
@@ -44,16 +45,18 @@ export class TrailResolver {
   @FieldResolver(() => TrailEntryConnection, {
     nullable: true,
     description:
-      "The entries, oldest first. Only the secretariat may see them, because they show who did what in all round tables; null for others.",
+      "The entries, oldest first. They show who did what in all round tables, also under a hidden name. Null except for people of the secretariat who have never been delegates.",
   })
   async entries(
     @Root() trail: Trail,
     @Args(() => PageArgs) args: PageArgs,
     @Ctx() context: Context,
   ): Promise<Page<ListedEntry> | null> {
-    if (!mayManage(await participationIn(context, trail.conferenceId))) return null;
-    const request = pageRequest(args, "Trail.entries", (key) => /^\d{1,15}$/.test(key));
+    const own = await participationIn(context, trail.conferenceId);
     const { reader } = context;
+    if (!mayManage(own) || own.apiTokenId) return null;
+    if (await reader.read((tx) => tx.existsBy(Delegate, { participationId: own.id }))) return null;
+    const request = pageRequest(args, "Trail.entries", (key) => /^\d{1,15}$/.test(key));
     return pageOf(
       await reader.read((tx) => listEntries(tx, trail.conferenceId, request)),
       request,

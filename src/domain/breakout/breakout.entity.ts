@@ -64,10 +64,14 @@ export class Breakout {
 
   @Field(() => Boolean, {
     description:
-      "Whether only the staff of the round table see which delegation has posted an idea. Supporters are then only counted. It is fixed by the first idea.",
+      "Whether the delegation of an idea is hidden. Only staff whose delegation has never had a seat at the round table then see it, and no API token. Supporters are only counted. It is fixed by the first idea.",
   })
   @Column({ type: "boolean" })
   hidesNames!: boolean;
+
+  /** Whether `hidesNames` is true or ever was. */
+  @Column({ type: "boolean", default: false })
+  hasHiddenNames!: boolean;
 
   /** Includes withdrawn ideas. */
   @Column({ type: "integer", default: 0 })

@@ -7,11 +7,11 @@ import { smallRows } from "../../platform/graphql/row-budget.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { delegationById } from "../conference/delegations/delegation.loaders.js";
-import { actorForEveryone, actorForNobody, actorForStaff } from "../round-table/actor.policy.js";
+import { actorForEveryone, actorForNobody } from "../round-table/actor.policy.js";
 import { eventInterface, RoundTableEvent, roundTableEvent } from "../round-table/round-table-event.js";
 import { Breakout } from "./breakout.entity.js";
 import { breakoutById, rankingById, shownIdeaById, topicById } from "./breakout.loaders.js";
-import { maySeeNames } from "./breakout.policy.js";
+import { actorWithNames, maySeeNames } from "./breakout.policy.js";
 import { IdeaTopic } from "./topics/idea-topic.entity.js";
 import { Idea } from "./ideas/idea.entity.js";
 import { Ranking } from "./rankings/ranking.entity.js";
@@ -46,10 +46,10 @@ export class BreakoutChangedEvent extends BreakoutEvent<Settings> {}
 @roundTableEvent("BREAKOUT_CLOSED", actorForEveryone, "A breakout takes no more ideas.")
 export class BreakoutClosedEvent extends BreakoutEvent {}
 
-/** Only staff see who acted: it can be the author of the shown idea, who withdraws it under a hidden name. */
+/** The actor can be the author of the shown idea, who withdraws it under a hidden name. */
 @roundTableEvent(
   "SHOWN_IN_BREAKOUT",
-  actorForStaff,
+  actorWithNames,
   "Another idea or topic is on all screens, or none. The event also comes if that follows from another change, such as a withdrawal or a merge.",
 )
 export class ShownInBreakoutEvent extends BreakoutEvent<{ shownIdeaId: string | null; shownTopicId: string | null }> {
@@ -101,7 +101,7 @@ abstract class IdeaEvent<More extends Payload = NoPayload> extends BreakoutEvent
   }
 }
 
-@roundTableEvent("IDEA_POSTED", actorForStaff, "An idea was posted.")
+@roundTableEvent("IDEA_POSTED", actorWithNames, "An idea was posted.")
 export class IdeaPostedEvent extends IdeaEvent<{ replacedIdeaId?: string }> {
   @Field(() => ID, {
     nullable: true,
@@ -112,10 +112,10 @@ export class IdeaPostedEvent extends IdeaEvent<{ replacedIdeaId?: string }> {
   }
 }
 
-@roundTableEvent("IDEA_EDITED", actorForStaff, "The wording or the kind of an idea was changed.")
+@roundTableEvent("IDEA_EDITED", actorWithNames, "The wording or the kind of an idea was changed.")
 export class IdeaEditedEvent extends IdeaEvent {}
 
-@roundTableEvent("IDEA_WITHDRAWN", actorForStaff, "An idea was withdrawn.")
+@roundTableEvent("IDEA_WITHDRAWN", actorWithNames, "An idea was withdrawn.")
 export class IdeaWithdrawnEvent extends IdeaEvent {}
 
 @roundTableEvent("IDEA_MOVED", actorForEveryone, "An idea was put into a topic, or taken out of it.")
@@ -208,11 +208,11 @@ abstract class RankingEvent<More extends Payload = NoPayload> extends BreakoutEv
 )
 export class RankingOpenedEvent extends RankingEvent<{ priorityCount: number }> {}
 
-@roundTableEvent("RANKING_ANSWERED", actorForStaff, "A delegation has named or changed its priorities.")
+@roundTableEvent("RANKING_ANSWERED", actorWithNames, "A delegation has named or changed its priorities.")
 export class RankingAnsweredEvent extends RankingEvent<{ delegationId: string; topicIds: string[] }> {
   @Field(() => Delegation, {
     nullable: true,
-    description: "The delegation; null except for staff if the breakout hides names.",
+    description: "The delegation; null if it is hidden from the viewer (`Breakout.hidesNames`).",
   })
   async answeredBy(@Ctx() context: Context): Promise<Delegation | null> {
     const isShown = await maySeeNames(context, this.payload);

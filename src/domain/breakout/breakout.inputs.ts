@@ -18,7 +18,7 @@ export abstract class BreakoutSettingsInput {
   @Field(() => Boolean, {
     nullable: true,
     description:
-      "Whether only staff see which delegation has posted an idea. Names are shown at first. After the first idea, a change is refused.",
+      "Whether to hide which delegation has posted an idea. Names are shown at first. After the first idea, a change is refused.",
   })
   hidesNames?: boolean | null;
 }

@@ -1,15 +1,32 @@
 import type { Context } from "../../platform/graphql/context.js";
 import { DelegationKind } from "../conference/delegations/delegation.entity.js";
 import { refuseViewer } from "../refusals.js";
-import { type Admission, admissionOf, viewerRoleIn, viewerRoleOf } from "../round-table/admission.policy.js";
+import type { ActorPolicy } from "../round-table/actor.policy.js";
+import {
+  type Admission,
+  admissionOf,
+  seesHiddenNamesIn,
+  viewerRoleIn,
+  viewerRoleOf,
+} from "../round-table/admission.policy.js";
 import { breakoutById } from "./breakout.loaders.js";
 import type { PriorityReport } from "./reports/priority-report.entity.js";
 
 /** Whether the viewer may know which delegation has posted an idea or has answered a ranking. */
 export async function maySeeNames(context: Context, { breakoutId }: { readonly breakoutId: string }): Promise<boolean> {
   const { hidesNames, roundTableId } = (await context.load(breakoutById, breakoutId))!;
-  return !hidesNames || (await viewerRoleIn(context, roundTableId)) === "STAFF";
+  return !hidesNames || seesHiddenNamesIn(context, roundTableId);
 }
+
+/** For what is only for staff even while names are shown: who has answered a ranking, and the person behind a step. */
+export async function isStaffWithNames(context: Context, part: { readonly breakoutId: string }): Promise<boolean> {
+  const { roundTableId } = (await context.load(breakoutById, part.breakoutId))!;
+  return (await viewerRoleIn(context, roundTableId)) === "STAFF" && maySeeNames(context, part);
+}
+
+/** For events that the author of an idea or of an answer can cause. */
+export const actorWithNames: ActorPolicy<{ breakoutId: string }> = (context, { payload }) =>
+  isStaffWithNames(context, payload);
 
 /** No query shows a report that a later one has replaced. */
 export async function mayReadReport(context: Context, report: PriorityReport): Promise<boolean> {

@@ -128,7 +128,7 @@ function readSettings(breakout: Breakout, input: BreakoutSettingsInput) {
     refuseState("IDEAS_POSTED", "FIXED", "An idea has been posted, so names stay as its author expected.", [breakout]);
   const changes: Partial<Breakout> = {
     ...(question !== null && question !== writtenTitle(breakout, locale) && withTitle(breakout, locale, question)),
-    ...(hidesNames !== breakout.hidesNames && { hidesNames }),
+    ...(hidesNames !== breakout.hidesNames && { hidesNames, hasHiddenNames: true }),
   };
   return { changes, settings: { question, locale, hidesNames } };
 }

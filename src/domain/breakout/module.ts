@@ -59,8 +59,8 @@ import { ReportableRankingResolver } from "./reports/reportable.fields.js";
 import { AgendaItemUnreadResolver, UnreadIdeasResolver } from "./ideas/unread-ideas.fields.js";
 
 /**
- * With hidden names, only staff learn who posted an idea. Other regions learn only the report. No event has the words
- * of an idea.
+ * With hidden names, only staff without a seat learn who posted an idea. Other regions learn only the report. No event
+ * has the words of an idea.
  *
  * All changes of one breakout lock its row. People group the ideas, because similar words find few paraphrases and none
  * across languages. The plenary reads copies that have no field back to the breakout, so no policy has to hide the

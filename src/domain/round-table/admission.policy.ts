@@ -21,6 +21,8 @@ export interface Admission {
   readonly isPresiding: boolean;
   /** Whether the viewer is a hall screen of this round table. Its role is OBSERVER. */
   readonly isHallScreen: boolean;
+  /** Whether the viewer is a person whose delegations have never had a seat here. False for an API token. */
+  readonly isImpartial: boolean;
   /** Null unless the viewer's delegation has a seat at the round table. */
   readonly seat: {
     readonly id: string;
@@ -40,6 +42,7 @@ export interface AdmissionRow {
   roles: AppointmentRole[];
   is_presiding: boolean;
   is_hall_screen: boolean;
+  is_impartial: boolean;
   seat_id: string | null;
   delegation_id: string | null;
   delegation_kind: DelegationKind | null;
@@ -55,7 +58,10 @@ export const admissionsOf = (condition: string): string => `
   SELECT p.account_id, t.id AS round_table_id, p.id AS participation_id, p.is_secretariat,
          coalesce(r.roles, '{}') AS roles, coalesce(t.presiding_id = p.id, 'FACILITATOR' = ANY(r.roles), false) AS is_presiding, s.id AS seat_id, d.delegation_id, n.kind AS delegation_kind, d.id AS delegate_id, d.function,
          CASE WHEN r.roles IS NULL THEN false
-              ELSE coalesce(p.id = (SELECT participation_id FROM hall_screen WHERE round_table_id = t.id), false) END AS is_hall_screen
+              ELSE coalesce(p.id = (SELECT participation_id FROM hall_screen WHERE round_table_id = t.id), false) END AS is_hall_screen,
+         CASE WHEN s.id IS NOT NULL OR p.api_token_id IS NOT NULL THEN false
+              ELSE (SELECT count(*) = 0 FROM seat WHERE round_table_id = t.id
+                    AND delegation_id = ANY(ARRAY(SELECT delegation_id FROM delegate WHERE participation_id = p.id))) END AS is_impartial
   FROM participation p
   JOIN round_table t ON t.conference_id = p.conference_id
   LEFT JOIN delegate d ON d.participation_id = p.id AND d.withdrawn_at IS NULL
@@ -79,6 +85,7 @@ export function toAdmission(row: AdmissionRow): Admission {
     roles: row.roles,
     isPresiding: row.is_presiding,
     isHallScreen: row.is_hall_screen,
+    isImpartial: row.is_impartial,
     seat:
       id && delegationId && delegateId && kind && row.function
         ? { id, delegationId, delegateId, kind, function: row.function }
@@ -110,6 +117,7 @@ type CohortAttributes = {
   readonly roundTableId: string;
   readonly viewerRole: ViewerRole;
   readonly device: "HALL_SCREEN" | "OWN";
+  readonly hiddenNames: "SEEN" | "UNSEEN";
 };
 
 export function cohortAttributes(admission: Admission): CohortAttributes {
@@ -117,6 +125,7 @@ export function cohortAttributes(admission: Admission): CohortAttributes {
     roundTableId: admission.roundTableId,
     viewerRole: viewerRoleOf(admission),
     device: admission.isHallScreen ? "HALL_SCREEN" : "OWN",
+    hiddenNames: seesHiddenNames(admission) ? "SEEN" : "UNSEEN",
   };
 }
 
@@ -128,7 +137,7 @@ export async function attributesAt(context: Context, roundTableId: string): Prom
 
 /**
  * The viewer's role at a round table; null if the viewer is not admitted. Policies for reading must use only this function and
- * `isHallScreenIn()`, because they also work in an execution that several subscribers share.
+ * the next three, because they also work in an execution that several subscribers share.
  */
 export async function viewerRoleIn(context: Context, roundTableId: string): Promise<ViewerRole | null> {
   return (await attributesIn(context, roundTableId))?.viewerRole ?? null;
@@ -144,6 +153,10 @@ export async function isHallScreenIn(context: Context, roundTableId: string): Pr
   return (await attributesIn(context, roundTableId))?.device === "HALL_SCREEN";
 }
 
+export async function seesHiddenNamesIn(context: Context, roundTableId: string): Promise<boolean> {
+  return (await attributesIn(context, roundTableId))?.hiddenNames === "SEEN";
+}
+
 function attributesIn(context: Context, roundTableId: string): Promise<CohortAttributes | null> | CohortAttributes {
   const shared = context.attributes;
   if (!shared) return attributesAt(context, roundTableId);
@@ -155,6 +168,11 @@ function attributesIn(context: Context, roundTableId: string): Promise<CohortAtt
 export function viewerRoleOf(admission: Admission): ViewerRole {
   if (admission.isSecretariat || admission.roles.some((role) => role !== AppointmentRole.OBSERVER)) return "STAFF";
   return admission.seat?.kind === DelegationKind.MEMBER ? "DELEGATE" : "OBSERVER";
+}
+
+/** A former seat counts too. Otherwise a lead would learn the names by leaving the delegation. */
+export function seesHiddenNames(admission: Admission): boolean {
+  return admission.isImpartial && viewerRoleOf(admission) === "STAFF";
 }
 
 /** Whether the viewer may run sittings, the agenda and ballots: the facilitator, vice-chairs and the secretariat. */

@@ -2,9 +2,10 @@
 import { Ctx, FieldResolver, Resolver, Root } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
 import { ideasFromAnswer } from "../../domain/breakout/breakout.loaders.js";
+import { maySeeNames, ownDelegationAt } from "../../domain/breakout/breakout.policy.js";
 import { Idea } from "../../domain/breakout/ideas/idea.entity.js";
 import { PriorityRow } from "../../domain/breakout/priority-table/priority-table.types.js";
-import { viewerRoleIn } from "../../domain/round-table/admission.policy.js";
+import { isAdmitted } from "../../domain/round-table/admission.policy.js";
 import { AnswerPart } from "./bureau-answer.entity.js";
 import { answerById, consultationById, partById, themeById } from "./consultation.loaders.js";
 import { mayReadAnswer, visibleThemes } from "./consultation.policy.js";
@@ -15,11 +16,12 @@ export class IdeaAnswerResolver {
   @FieldResolver(() => AnswerPart, {
     nullable: true,
     description:
-      "The part of an answer to a consultation from which the idea comes; null if there is none or if the viewer may not read the answer.",
+      "The part of an answer to a consultation from which the idea comes; null if there is none or if the viewer may not read the answer or know the author.",
   })
   async answerPart(@Root() idea: Idea, @Ctx() context: Context): Promise<AnswerPart | null> {
     const part = idea.answerPartId === null ? null : await context.load(partById, idea.answerPartId);
-    return part && (await mayReadAnswer(context, (await context.load(answerById, part.answerId))!)) ? part : null;
+    if (!part || !(await knowsAuthor(context, idea))) return null;
+    return (await mayReadAnswer(context, (await context.load(answerById, part.answerId))!)) ? part : null;
   }
 }
 
@@ -30,9 +32,17 @@ export class AnswerPartIdeasResolver {
   })
   async ideas(@Root() part: AnswerPart, @Ctx() context: Context): Promise<Idea[]> {
     const ideas = await context.load(ideasFromAnswer, part.id);
-    const roles = await Promise.all(ideas.map(({ roundTableId }) => viewerRoleIn(context, roundTableId)));
-    return ideas.filter((_idea, index) => roles[index] !== null);
+    const isKnown = await Promise.all(ideas.map((idea) => knowsAuthor(context, idea)));
+    return ideas.filter((_idea, index) => isKnown[index]);
   }
+}
+
+/** An answer names its delegation, so a link to it would show a hidden name. */
+async function knowsAuthor(context: Context, idea: Idea): Promise<boolean> {
+  if (!(await isAdmitted(context, idea))) return false;
+  return (
+    (await maySeeNames(context, idea)) || idea.delegationId === (await ownDelegationAt(context, idea.roundTableId))
+  );
 }
 
 @Resolver(() => PriorityRow)

@@ -58,7 +58,7 @@ export class IdeaResolver {
   @shareable
   @FieldResolver(() => Delegation, {
     nullable: true,
-    description: "The delegation whose idea it is; null except for staff if the breakout hides names.",
+    description: "The delegation whose idea it is; null if it is hidden from the viewer (`Breakout.hidesNames`).",
   })
   async delegation(@Root() idea: Idea, @Ctx() context: Context): Promise<Delegation | null> {
     return (await maySeeNames(context, idea)) ? context.load(delegationById, idea.delegationId) : null;
@@ -68,7 +68,7 @@ export class IdeaResolver {
   @FieldResolver(() => Boolean, {
     nullable: true,
     description:
-      "Whether staff entered the idea after the delegation had said it aloud; null except for staff if the breakout hides names.",
+      "Whether staff entered the idea after the delegation had said it aloud; null where `delegation` is null.",
   })
   async isEnteredByStaff(@Root() idea: Idea, @Ctx() context: Context): Promise<boolean | null> {
     return (await maySeeNames(context, idea)) ? idea.isEnteredByStaff : null;

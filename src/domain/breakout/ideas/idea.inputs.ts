@@ -22,7 +22,7 @@ export class PostIdeaInput {
   @Field(() => Boolean, {
     nullable: true,
     description:
-      "The value of `Breakout.hidesNames` that the author saw. If the chair has changed it since, the idea is refused.",
+      "The value of `Breakout.hidesNames` that the author saw. If the chair has changed it since, the idea is refused. It is needed if names are shown after they were hidden.",
   })
   namesHidden?: boolean | null;
 

@@ -11,7 +11,7 @@ import { NoticeKind } from "../../notices/notice.entity.js";
 import { notifyDelegations } from "../../notices/notify-about-corrections.js";
 import { RATES } from "../../quotas.rules.js";
 import { refuseViewer } from "../../refusals.js";
-import { type Admission, mayPreside } from "../../round-table/admission.policy.js";
+import { type Admission, mayPreside, seesHiddenNames } from "../../round-table/admission.policy.js";
 import { findAdmission, requireNotOver } from "../../round-table/access.js";
 import { limitRate } from "../../round-table/limit-rate.js";
 import { findPlenaryId, lockWithPlenary } from "../../round-table/lock-with-plenary.js";
@@ -63,10 +63,8 @@ export class IdeaService {
     return this.transactions.run(viewer, async (tx) => {
       const { row: idea, ...access } = await lockPart(tx, viewer, ideaById, input.ideaId);
       const { breakout, roundTable, admission } = access;
-      if (idea.withdrawnAt)
-        return (await findReplacement(tx, admission, idea, forId, wording)) ?? refuse(new NotFound());
-      if (!(await mayEdit(tx, admission, idea)))
-        refuseViewer("PROPOSER_ONLY", "Only its delegation may change an idea.");
+      if (idea.withdrawnAt) return (await findReplacement(tx, access, idea, forId, wording)) ?? refuse(new NotFound());
+      if (!(await mayEdit(tx, access, idea))) refuseViewer("PROPOSER_ONLY", "Only its delegation may change an idea.");
       const before = (await findIn(tx, wordingOf, idea.id))!;
       const isReworded = !isSameWording({ ...before, locale: idea.correctedLocale ?? before.locale }, wording);
       const newOwnerId = forId === idea.delegationId ? null : forId;
@@ -96,7 +94,7 @@ export class IdeaService {
       await lockPlenaryForStaff(tx, viewer, requireId(ideaId));
       const { row: idea, ...access } = await lockPart(tx, viewer, ideaById, ideaId);
       const { breakout, admission } = access;
-      if (!mayPreside(admission) && !(await mayEdit(tx, admission, idea)))
+      if (!mayPreside(admission) && !(await mayEdit(tx, access, idea)))
         refuseViewer("AUTHOR_ONLY", "Only its delegation, the chair or the secretariat may withdraw an idea.");
 
       if (!idea.withdrawnAt) await withdrawIdea(tx, breakout, idea.id);
@@ -170,17 +168,18 @@ async function replaceIdea(tx: Transaction, breakout: Breakout, idea: Idea, dele
   return tx.findOneByOrFail(Idea, { id });
 }
 
-/** Finds the result of a change of the delegation that is sent again. Only for staff, or others could guess a hidden name. */
+/** Finds the result of a change of the delegation that is sent again. */
 async function findReplacement(
   tx: Transaction,
-  admission: Admission,
+  access: BreakoutAccess,
   { id, originalId }: Idea,
   delegationId: string | null,
   wording: Wording,
 ): Promise<Idea | null> {
-  if (delegationId === null || !isStaff(admission)) return null;
+  if (delegationId === null) return null;
   const idea = await tx.findOneBy(Idea, { originalId: originalId ?? id, delegationId, withdrawnAt: IsNull() });
-  return idea && isSameWording((await findIn(tx, wordingOf, idea.id))!, wording) ? idea : null;
+  if (!idea || !(await mayCorrect(tx, access, idea))) return null;
+  return isSameWording((await findIn(tx, wordingOf, idea.id))!, wording) ? idea : null;
 }
 
 async function notifySupporters(tx: Transaction, { participationId }: Admission, idea: Idea): Promise<void> {
@@ -197,26 +196,31 @@ function requireWording({ kind, body, locale }: Wording): Wording {
   return { kind, body: requireText("body", body, MAX_IDEA_LENGTH), locale };
 }
 
-async function mayEdit(tx: Transaction, admission: Admission, idea: Idea): Promise<boolean> {
-  return idea.delegationId === memberDelegationOf(admission) || mayCorrect(tx, admission, idea);
+async function mayEdit(tx: Transaction, access: BreakoutAccess, idea: Idea): Promise<boolean> {
+  return idea.delegationId === memberDelegationOf(access.admission) || mayCorrect(tx, access, idea);
 }
 
-/** Staff may correct what they have typed for a delegation, but not the delegation's own words. */
-async function mayCorrect(tx: Transaction, admission: Admission, idea: Idea): Promise<boolean> {
+/**
+ * Staff may correct what was typed for a delegation, but not the delegation's own words. Those who do not see its name correct
+ * only what they have typed themselves, or they could find the name by trying delegations.
+ */
+async function mayCorrect(tx: Transaction, { admission, breakout }: BreakoutAccess, idea: Idea): Promise<boolean> {
   if (!idea.isEnteredByStaff || !isStaff(admission)) return false;
   const { authorId } = (await findIn(tx, wordingOf, idea.id))!;
   if (authorId === admission.participationId) return true;
+  if (breakout.hidesNames && !seesHiddenNames(admission)) return false;
   return !(await tx.existsBy(Delegate, { participationId: authorId, delegationId: idea.delegationId }));
 }
 
 async function requireNewOwner(
   tx: Transaction,
-  { admission, breakout }: BreakoutAccess,
+  access: BreakoutAccess,
   idea: Idea,
   delegationId: string,
 ): Promise<void> {
+  const { admission, breakout } = access;
   requireStaff(admission, "Changing the delegation of an idea");
-  if (!(await mayCorrect(tx, admission, idea)))
+  if (!(await mayCorrect(tx, access, idea)))
     refuseViewer("PROPOSER_ONLY", "These are the delegation's own words, so the idea stays its own.");
   (await IdeaAuthors.read(tx, breakout, [delegationId])).requireAuthor(admission, delegationId);
 }

@@ -95,11 +95,14 @@ async function store(tx: Transaction, breakout: Breakout, accepted: readonly Acc
   });
 }
 
-/** Nobody's name may appear because the chair changed the setting while they were typing. */
+/**
+ * Nobody's name may appear because the chair changed the setting while they were typing. Edits and support need no such
+ * check: they follow an idea, which has fixed the setting.
+ */
 function requireNamesAsShown(breakout: Breakout, namesHidden: boolean | null): void {
-  if (namesHidden === null || namesHidden === breakout.hidesNames) return;
+  if ((namesHidden ?? breakout.hasHiddenNames) === breakout.hidesNames) return;
   const state = breakout.hidesNames ? "hidden" : "shown";
-  const message = `Names are ${state} now. Send the idea again if you still want to post it.`;
+  const message = `Names are ${state} now. If the author still wants to post the idea, send it with \`namesHidden: ${breakout.hidesNames}\`.`;
   refuseState("NAMES_SETTING_CHANGED", state.toUpperCase(), message, [breakout]);
 }
 

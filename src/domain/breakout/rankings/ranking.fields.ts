@@ -1,11 +1,10 @@
 import { Ctx, FieldResolver, ID, Int, Resolver, Root } from "type-graphql";
 import { type Context, joinKey } from "../../../platform/graphql/context.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
-import { viewerRoleIn } from "../../round-table/admission.policy.js";
 import { spokenEntriesOn } from "../../spoken-entries/spoken-entry.loaders.js";
 import { Breakout } from "../breakout.entity.js";
 import * as load from "../breakout.loaders.js";
-import { ownDelegationAt } from "../breakout.policy.js";
+import { isStaffWithNames, ownDelegationAt } from "../breakout.policy.js";
 import { countedElsewhere } from "../counted-elsewhere.js";
 import { IdeaTopic } from "../topics/idea-topic.entity.js";
 import { RankedTopic, Ranking, type RankingAnswer } from "./ranking.entity.js";
@@ -58,10 +57,11 @@ export class RankingResolver {
   @shareable
   @FieldResolver(() => [ID], {
     nullable: true,
-    description: "The delegations that `answerCount` counts; null except for staff.",
+    description:
+      "The delegations that `answerCount` counts; null except for staff who see the names (`Breakout.hidesNames`).",
   })
   async answeredDelegationIds(@Root() ranking: Ranking, @Ctx() context: Context): Promise<string[] | null> {
-    if ((await viewerRoleIn(context, ranking.roundTableId)) !== "STAFF") return null;
+    if (!(await isStaffWithNames(context, ranking))) return null;
     const answers = await context.load(load.answersTo, ranking.id);
     return answers.flatMap(({ delegationId, topicIds }) => (topicIds.length > 0 ? [delegationId] : []));
   }
@@ -124,10 +124,10 @@ export class RankingResolver {
   @shareable
   @FieldResolver(() => [ID], {
     nullable: true,
-    description: "Those of `answeredDelegationIds` whose answer staff have entered; null except for staff.",
+    description: "Those of `answeredDelegationIds` whose answer staff have entered; null where that is null.",
   })
   async enteredDelegationIds(@Root() ranking: Ranking, @Ctx() context: Context): Promise<string[] | null> {
-    if ((await viewerRoleIn(context, ranking.roundTableId)) !== "STAFF") return null;
+    if (!(await isStaffWithNames(context, ranking))) return null;
     return (await context.load(spokenEntriesOn, ranking.id)).map(({ delegationId }) => delegationId);
   }
 }

@@ -52,8 +52,8 @@ function Call({ call, loaded, mayAnswer }: CallsProps & { readonly call: Region[
   const isOffer = call.reason === "OFFER_TO_LEAD";
   const participationId = call.participation.id;
   const accept = (): void => {
-    // The dialog warns that a lead sees hidden names, and ends the appointment of an earlier lead.
-    if (region.plan?.breakout?.hidesNames || region.appointments.some(({ role }) => role === "VICE_CHAIR"))
+    // The dialog ends the appointment of an earlier lead.
+    if (region.appointments.some(({ role }) => role === "VICE_CHAIR"))
       openDialog((close) => (
         <LeadDialog id={roundTableId} name={loaded.name} offeredId={participationId} onClose={close} />
       ));

@@ -60,7 +60,6 @@ export function LeadDialog({ id, name, offeredId, onClose }: LeadDialogProps) {
         <Loading error={error} retry={reload} />
       )}
       <p>{t("lead.words")}</p>
-      <p className="notice is-warning">{t("lead.warning")}</p>
     </FormDialog>
   );
 }

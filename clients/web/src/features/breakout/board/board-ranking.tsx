@@ -83,6 +83,8 @@ function Missing({ ranking }: { readonly ranking: Ranking }) {
   const { answered } = useBoard().breakout;
   const { seats } = useRoundTable().roundTable;
   const ids = new Set(answered?.rankingId === ranking.id ? answered.ids : []);
+  // A chair from whom names are hidden gets only the count.
+  const isKnown = ids.size > 0 || ranking.answerCount === 0;
   const missing = awaitedSeats(ranking, seats).filter(({ delegation }) => !ids.has(delegation.id));
   const counted = seats.filter(({ delegation }) => ranking.countedElsewhereIds.includes(delegation.id));
   const line = (key: Key, named: typeof seats) =>
@@ -93,7 +95,7 @@ function Missing({ ranking }: { readonly ranking: Ranking }) {
     );
   return (
     <>
-      {line("board.rank.missing", missing)}
+      {isKnown && line("board.rank.missing", missing)}
       {line("board.rank.countedElsewhere", counted)}
     </>
   );

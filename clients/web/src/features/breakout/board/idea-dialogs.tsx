@@ -1,5 +1,5 @@
 import { useId, useState } from "react";
-import { BreakoutPostIdeaDocument, BreakoutWithdrawIdeaDocument } from "../../../api/generated/breakout.js";
+import { BreakoutWithdrawIdeaDocument } from "../../../api/generated/breakout.js";
 import { t } from "../../../messages/messages.js";
 import { useAction } from "../../../parts/forms/action.js";
 import { Dialog } from "../../../parts/forms/dialog.js";
@@ -9,6 +9,7 @@ import { useDraft } from "../../../parts/forms/use-draft.js";
 import { useRoundTable } from "../../chair/round-table-context.js";
 import { useBoard } from "./board-context.js";
 import type { Idea } from "../state/breakout-state.js";
+import { usePostIdea } from "../state/use-post-idea.js";
 import { type Closable, FormDialog } from "../../../parts/forms/form-dialog.js";
 import { EditIdea, IdeaFields, useIdeaDraft } from "../participation/idea-form.js";
 import { IdeaText } from "../participation/idea-parts.js";
@@ -19,7 +20,7 @@ export function AloudDialog({ onClose }: Closable) {
   const { breakout, placed } = useBoard();
   const { speaker } = useRoundTable().roundTable;
   const id = useId();
-  const post = useAction(BreakoutPostIdeaDocument);
+  const post = usePostIdea(breakout);
   const draft = useIdeaDraft(`idea said in ${breakout.id}`);
   const delegation = useDraft(`delegation of idea said in ${breakout.id}`);
   /** A delegation that was left without words belongs to no idea. */
@@ -28,10 +29,9 @@ export function AloudDialog({ onClose }: Closable) {
   // The speaker can change while the user types, so the first letter fixes the delegation.
   const delegationId = chosenId || (speaker?.delegation.id ?? "");
   const send = async (): Promise<boolean> => {
-    const input = { breakoutId: breakout.id, delegationId, ...draft.input };
-    const outcome = await post.run({ input: { ...input, idempotencyKey: `${draft.key} ${delegation.key}` } });
-    if (outcome?.kind !== "done") return false;
-    placed.add(outcome.success.idea.id);
+    const ideaId = await post.send({ delegationId, ...draft.input, idempotencyKey: `${draft.key} ${delegation.key}` });
+    if (ideaId === null) return false;
+    placed.add(ideaId);
     delegation.remove();
     onClose();
     return true;

@@ -10,7 +10,7 @@ import { type Change, type Idea, withOwnIdea, withOwnSupport } from "../state/br
 import { EditIdea } from "./idea-form.js";
 import { BreakoutIcon, IdeaText } from "./idea-parts.js";
 import type { Participant } from "../state/participant.js";
-import { useShownAuthors } from "../state/use-authors.js";
+import { useAuthors } from "../state/use-authors.js";
 
 /** How many ideas are drawn at first, and how many more on request. */
 const PORTION = 30;
@@ -28,7 +28,7 @@ interface IdeaListProps {
 export function IdeaList({ participant, ideas, first = PORTION, label, isCopy = false }: IdeaListProps) {
   const { breakout, mayPost, change } = participant;
   const [limit, setLimit] = useState(first);
-  const authorOf = useShownAuthors(participant);
+  const authorOf = useAuthors(participant.seats, breakout.ideas);
   const list = useRef<HTMLUListElement>(null);
   const showMore = (): void => {
     setLimit(limit + PORTION);

@@ -3,14 +3,14 @@ import { useLocationProperty } from "wouter/use-browser-location";
 import { t } from "../../../messages/messages.js";
 import { IdeaRow } from "./idea-list.js";
 import type { Participant } from "../state/participant.js";
-import { useShownAuthors } from "../state/use-authors.js";
+import { useAuthors } from "../state/use-authors.js";
 
 /** The idea that a notice links to with `#idea-ID`, above everything else, so that support can be taken back at once. */
 export function LinkedIdea({ participant }: { readonly participant: Participant }) {
   const { breakout, mayPost, change } = participant;
   const hash = useLocationProperty(() => location.hash);
   const idea = breakout.ideas.get(hash.replace("#idea-", ""));
-  const authorOf = useShownAuthors(participant);
+  const authorOf = useAuthors(participant.seats, breakout.ideas);
   const box = useRef<HTMLElement>(null);
   const id = idea?.id;
   useEffect(() => void box.current?.scrollIntoView({ block: "center" }), [id]);

@@ -1,28 +1,26 @@
 import { useEffect, useRef, useState } from "react";
-import { BreakoutPostIdeaDocument } from "../../../api/generated/breakout.js";
 import { t } from "../../../messages/messages.js";
-import { useAction } from "../../../parts/forms/action.js";
 import { announceNow } from "../../../parts/announcer.js";
 import { Problem } from "../../../parts/problem.js";
 import { withOwnIdea } from "../state/breakout-state.js";
 import { ideaDraft } from "../state/draft-names.js";
 import { IdeaFields, useIdeaDraft } from "./idea-form.js";
 import type { Participant } from "../state/participant.js";
+import { usePostIdea } from "../state/use-post-idea.js";
 
 /** The form for a new idea: one touch into the field, and one on the button. On a phone it is one line until it is touched, and after posting. */
 export function NewIdea({ participant, isWide }: { readonly participant: Participant; readonly isWide: boolean }) {
   const { breakout, name, change } = participant;
   const draft = useIdeaDraft(ideaDraft(breakout.id));
-  const post = useAction(BreakoutPostIdeaDocument);
+  const post = usePostIdea(breakout);
   const [isPosted, setPosted] = useState(false);
   const { form, isTouched, setTouched } = useTouched(!isWide && draft.length === 0);
-  const { id: breakoutId, hidesNames } = breakout;
+  const { hidesNames } = breakout;
   const send = async (): Promise<boolean> => {
     setTouched(true);
-    const input = { breakoutId, ...draft.input, namesHidden: hidesNames, idempotencyKey: draft.key };
-    const outcome = await post.run({ input });
-    if (outcome?.kind !== "done") return false;
-    change(withOwnIdea(outcome.success.idea.id));
+    const ideaId = await post.send({ ...draft.input, idempotencyKey: draft.key });
+    if (ideaId === null) return false;
+    change(withOwnIdea(ideaId));
     setPosted(true);
     // The button goes, and the focus in the field would keep the phone's keyboard open.
     if (!isWide && form.current?.querySelector("textarea")?.value === draft.words.text) {

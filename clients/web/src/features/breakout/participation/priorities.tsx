@@ -9,7 +9,7 @@ import { titleOf } from "../../../parts/round-table/topic-title.js";
 import { isLoneIdea } from "../state/idea-groups.js";
 import { IdeaText, Stressed, TopicLabel } from "./idea-parts.js";
 import type { Participant } from "../state/participant.js";
-import { useShownAuthors } from "../state/use-authors.js";
+import { useAuthors } from "../state/use-authors.js";
 import { useFoldedTitle } from "./use-folded-title.js";
 import { useTicks } from "../state/use-ticks.js";
 
@@ -29,7 +29,7 @@ export function Priorities({ participant, ranking, children }: PrioritiesProps) 
   const mayRank = participant.mayRank && !isCountedElsewhere;
   const whyNot = isCountedElsewhere ? "breakout.rank.countedElsewhere" : "breakout.rank.notYou";
   const groups = useMemo(() => ideasByTopic(breakout), [breakout]);
-  const authorOf = useShownAuthors(participant);
+  const authorOf = useAuthors(participant.seats, breakout.ideas);
   const { chosen, status, problem, toggle, submit, isSent, isBusy, label } = useChoice(participant, ranking);
   return (
     <form className="priorities" onSubmit={submit}>

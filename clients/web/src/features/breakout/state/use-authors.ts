@@ -1,7 +1,7 @@
 import { useCallback } from "react";
 import { useDelegationNames } from "../../../parts/round-table/use-delegation-names.js";
 import type { Breakout, Idea } from "./breakout-state.js";
-import type { Participant, Seat } from "./participant.js";
+import type { Seat } from "./participant.js";
 
 /** Returns a function that gives the name of the delegation of an idea, if the viewer may know it. Its seat may have ended. */
 export function useAuthors(
@@ -11,14 +11,4 @@ export function useAuthors(
   const ids = [...(ideas?.values() ?? [])].map(({ delegation }) => delegation?.id);
   const names = useDelegationNames(seats, ids);
   return useCallback(({ delegation }) => names.get(delegation?.id ?? ""), [names]);
-}
-
-/** The same for the page of a delegation. A lead may know hidden names, but sits among those who may not. */
-export function useShownAuthors({ seats, breakout, name }: Participant): (idea: Idea) => string | undefined {
-  const authorOf = useAuthors(seats, breakout.ideas);
-  const { hidesNames } = breakout;
-  return useCallback(
-    (idea) => (hidesNames && authorOf(idea) !== name ? undefined : authorOf(idea)),
-    [authorOf, hidesNames, name],
-  );
 }

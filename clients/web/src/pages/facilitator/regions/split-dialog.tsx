@@ -84,7 +84,7 @@ function Proposal({ itemId, onSplit, onClose }: ProposalProps) {
       ) : (
         <Loading error={error} retry={refetch} />
       )}
-      <Names earlier={earlier} plan={plan} />
+      <Names earlier={earlier} />
     </Dialog>
   );
 }
@@ -141,66 +141,16 @@ function Question({ earlier, typed }: { readonly earlier: EarlierSplit; readonly
   );
 }
 
-function Names({ earlier, plan }: { readonly earlier: EarlierSplit; readonly plan: Plan | undefined }) {
+function Names({ earlier }: { readonly earlier: EarlierSplit }) {
   const { names } = useNewQuestion(earlier.hidesNames);
-  const hidesNames = earlier.hasIdeas ? earlier.hidesNames : names.text === "hidden";
+  const hidesNames = names.text === "hidden";
+  if (earlier.hasIdeas) return null;
   return (
     <div className="form">
-      {!earlier.hasIdeas && (
-        <label className="radio">
-          <input type="checkbox" checked={hidesNames} onChange={() => names.write(hidesNames ? "shown" : "hidden")} />
-          {t("action.hideNames")}
-        </label>
-      )}
-      {hidesNames && plan?.meeting.some(({ lead, newLead }) => lead ?? newLead) && (
-        <p className="notice is-warning" role="status" ref={showWarning}>
-          {t("lead.warning")}
-        </p>
-      )}
+      <label className="radio">
+        <input type="checkbox" checked={hidesNames} onChange={() => names.write(hidesNames ? "shown" : "hidden")} />
+        {t("action.hideNames")}
+      </label>
     </div>
-  );
-}
-
-const showWarning = (element: HTMLElement | null): void => element?.scrollIntoView({ block: "nearest" });
-
-interface FailedLeadsProps extends Closable {
-  readonly leads: readonly FailedLead[];
-  readonly onRetry: () => Promise<void>;
-}
-
-function FailedLeads({ leads, onRetry, onClose }: FailedLeadsProps) {
-  const [isBusy, setBusy] = useState(false);
-  const retry = async (): Promise<void> => {
-    if (isBusy) return;
-    setBusy(true);
-    await onRetry();
-    setBusy(false);
-  };
-  return (
-    <Dialog
-      title={t("split.leadsFailed")}
-      onClose={onClose}
-      actions={
-        <>
-          <button type="button" className="button" onClick={onClose}>
-            {t("page.close")}
-          </button>
-          <button type="button" className="button is-main" aria-disabled={isBusy} onClick={() => void retry()}>
-            {t("split.appointAgain")}
-          </button>
-        </>
-      }
-    >
-      {leads.map(({ person, message }) => (
-        <p key={person.id} role="alert">
-          <b>
-            <bdi>{labelOf(person)}</bdi>
-          </b>
-          <br />
-          {message}
-        </p>
-      ))}
-      <p className="quiet">{t("split.leadsLater")}</p>
-    </Dialog>
   );
 }
