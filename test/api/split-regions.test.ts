@@ -303,17 +303,30 @@ it("a region without the quorum to open gathers ideas, and leaves the split if i
   expect((await verifiedTrail(server, conferenceId)).findings).toEqual([]);
 }, 60_000);
 
-it("an observer gets the seat in its region that a file does not give it, but no member gets a vote", async () => {
+it("an observer gets a seat only in a region without items of its own, and no member gets a vote", async () => {
   const structure = await buildStructure(server, { organisation: "Institute" });
   const { conference, conferenceId, secretariat, tables, regions, idOf } = structure;
-  await change(secretariat, "changeDelegation", { delegationId: idOf("org"), regionId: regions.africa });
-  const unseatDelegationIds = [idOf("org"), idOf("ke")];
-  await change(secretariat, "changeSeats", { roundTableId: tables.africa, unseatDelegationIds });
+  const { region } = await change(secretariat, "createRegion", { conferenceId, name: "South" }, "region { id }");
+  await change(secretariat, "changeDelegation", { delegationId: idOf("zm"), regionId: region.id });
+  await change(secretariat, "changeDelegation", { delegationId: idOf("ke"), regionId: region.id });
+  await change(secretariat, "changeDelegation", { delegationId: idOf("org"), regionId: region.id });
+  const input = { conferenceId, regionId: region.id, title: "South", delegationIds: [idOf("zm")] };
+  const south = (await change(secretariat, "createRoundTable", input, "roundTable { id }")).roundTable.id;
   const people = await Promise.all(["head-org", "head-ke"].map(conference.as));
+  const places = () => Promise.all(people.map((head) => placeOf(head, conferenceId)));
   for (const head of people) await change(head, "checkIn", { roundTableId: tables.plenary });
   await change(secretariat, "openRoundTable", { roundTableId: tables.plenary });
-  const { AFRICA: africa } = await split(secretariat, (await agendaItemIds(secretariat, tables.plenary))[0]!);
-  expect(await presentAt(secretariat, africa!)).toBe("org");
-  expect(await Promise.all(people.map((head) => placeOf(head, conferenceId)))).toEqual([tables.africa, tables.plenary]);
+  const [first, second] = await agendaItemIds(secretariat, tables.plenary);
+
+  await split(secretariat, first);
+  expect(await presentAt(secretariat, { roundTableId: south })).toBe("org");
+  expect(await places()).toEqual([south, tables.plenary]);
+  await bringBack(secretariat, first);
+
+  await change(secretariat, "changeDelegation", { delegationId: idOf("org"), regionId: regions.africa });
+  await change(secretariat, "changeSeats", { roundTableId: tables.africa, unseatDelegationIds: [idOf("org")] });
+  await split(secretariat, second);
+  expect(await places()).toEqual([tables.plenary, tables.plenary]);
+  expect(await read(people[0], "roundTable", tables.africa, "id")).toBeNull();
   expect((await verifiedTrail(server, conferenceId)).findings).toEqual([]);
 }, 60_000);

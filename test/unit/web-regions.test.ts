@@ -101,11 +101,23 @@ describe("the plan of a split", () => {
     expect(plan.regions.map(({ memberCount }) => memberCount)).toEqual([3, 0]);
   });
 
+  it("seats an observer, or lets it move, only where the round table has no items of its own", () => {
+    const regions = [true, false].map((meetsOnlyInSplits, index) => ({
+      id: "ab"[index],
+      roundTable: { meetsOnlyInSplits, agendaItems: [{}], seats: [] },
+    }));
+    const delegations = [country("KE", "a"), country("FR", "b")].map((one) => ({ ...one, kind: "OBSERVER" }));
+    const conference: any = { regions, delegations };
+    const plan = (moves = {}) => planOf(conference, suggested, { moves, newNames: [] }, "EN");
+    expect(plan().regions.map(({ unseated }) => unseated.length)).toEqual([0, 1]);
+    expect(plan({ KE: "b", FR: "a" }).moved).toEqual([{ delegationId: "FR", regionId: "a" }]);
+  });
+
   it("forgets a chosen lead whose country has moved, and keeps the lead that a region has", () => {
     const appointments = [{ role: "VICE_CHAIR", participation: { id: "head FR" } }];
     const regions = [
       { id: "a", name: "a", roundTable: null },
-      { id: "b", name: "b", roundTable: { appointments } },
+      { id: "b", name: "b", roundTable: { appointments, agendaItems: [] } },
     ];
     const conference: any = { regions, delegations: [country("KE", "a"), country("FR", "b"), country("DE", "b")] };
     const leadsAfter = (moves: Record<string, string>) =>

@@ -1,4 +1,4 @@
-import { In } from "typeorm";
+import { In, IsNull } from "typeorm";
 import { InvalidInput } from "../../platform/graphql/domain-errors.js";
 import { requireDistinct } from "../../platform/graphql/input.js";
 import { languageTag } from "../../platform/graphql/locale.js";
@@ -11,6 +11,7 @@ import { MOST } from "../conference/structure.rules.js";
 import { SUGGESTED_REGIONS, suggestedRegionCode } from "../conference/regions/suggested-regions.rules.js";
 import { refuseInput, refuseState } from "../refusals.js";
 import { isOver } from "../round-table/access.js";
+import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import type { RoundTable } from "../round-table/round-table.entity.js";
 import { Seat } from "../round-table/seats/seat.entity.js";
 import { addRegion, translationInputs } from "../structure/regions/change-regions.js";
@@ -57,7 +58,10 @@ export async function prepareRegions(
   return starting;
 }
 
-/** A conference file seats only the members of a region. A member without a seat gets none, because it would get a vote. */
+/**
+ * A conference file seats only the members of a region. A member without a seat gets none, because it would get a vote. Nor
+ * does an observer at a round table with items of its own, whose texts it could read.
+ */
 async function seatObservers(
   change: StructureChange,
   plenary: RoundTable,
@@ -65,7 +69,10 @@ async function seatObservers(
 ): Promise<void> {
   const seats = await change.tx.findBy(Seat, { roundTableId: plenary.id, delegationKind: DelegationKind.OBSERVER });
   const observers = await change.tx.findBy(Delegation, { id: In(seats.map(({ delegationId }) => delegationId)) });
-  const begin = meeting.flatMap(({ id: roundTableId, regionId }) =>
+  const where = { roundTableId: In(meeting.map(({ id }) => id)), plenaryItemId: IsNull() };
+  const withOwnItems = new Set((await change.tx.findBy(AgendaItem, where)).map(({ roundTableId }) => roundTableId));
+  const onlyInSplits = meeting.filter(({ id }) => !withOwnItems.has(id));
+  const begin = onlyInSplits.flatMap(({ id: roundTableId, regionId }) =>
     observers.flatMap((delegation) => (delegation.regionId === regionId ? { roundTableId, delegation } : [])),
   );
   await beginAndEndSeats(change, { begin });

@@ -21,7 +21,7 @@ export interface PlannedRegion {
   readonly name: string;
   readonly delegations: readonly Delegation[];
   readonly memberCount: number;
-  /** Those that belong to it already, but have no seat at its round table. The split seats only observers. */
+  /** Those that belong to it already, but have no seat at its round table and get none from the split. */
   readonly unseated: readonly Delegation[];
   /** Who could lead it. */
   readonly people: readonly Person[];
@@ -31,6 +31,8 @@ export interface PlannedRegion {
   readonly newLead: Person | undefined;
   /** Whether its round table is closed or cancelled. */
   readonly isOver: boolean;
+  /** Whether its round table also meets outside of splits. A split then seats no observer there. */
+  readonly hasOwnItems: boolean;
   /** What creates it; null if it exists. */
   readonly input: Omit<SplitRegionInput, "delegationIds"> | null;
 }
@@ -73,14 +75,17 @@ export function planOf(
   // Choices are kept in the browser, so a region in them may have gone, or have been created by a colleague.
   const keyOf = (delegation: Delegation): string | null => {
     const chosen = moves[delegation.id];
-    const isValid = chosen === null ? mayStay(isFirst, delegation) : empty.some(({ key }) => key === chosen);
+    const isValid =
+      chosen === null ? mayStay(isFirst, delegation) : empty.some((to) => to.key === chosen && mayMove(delegation, to));
     return isValid ? chosen! : usualKey(delegation);
   };
   const regions = empty.map((region) => {
     const inside = delegations.filter((delegation) => keyOf(delegation) === region.key);
     const { seats, appointments } = own.find(({ id }) => id === region.key)?.roundTable ?? {};
     const hasNoSeat = ({ id }: Delegation): boolean => seats?.every((seat) => seat.delegation.id !== id) ?? false;
-    const unseated = inside.filter((delegation) => usualKey(delegation) === region.key && hasNoSeat(delegation));
+    const unseated = inside.filter(
+      (delegation) => usualKey(delegation) === region.key && hasNoSeat(delegation) && !getsSeat(delegation, region),
+    );
     const members = inside.filter((delegation) => delegation.kind === "MEMBER" && !unseated.includes(delegation));
     const people = members.flatMap(peopleOf);
     const lead = people.find(({ id }) =>
@@ -111,15 +116,23 @@ export function regionsInput({ isFirst, regions }: Plan): SplitRegionInput[] | n
 export const mayStay = (isFirst: boolean, { kind, region }: Delegation): boolean =>
   isFirst || kind !== "MEMBER" || !region;
 
+const getsSeat = ({ kind }: Delegation, { hasOwnItems }: EmptyRegion): boolean => kind === "OBSERVER" && !hasOwnItems;
+
+/** A move gives a seat. At a round table with items of its own, an observer gets one only under Set-up. */
+export const mayMove = ({ kind, region }: Delegation, to: EmptyRegion): boolean =>
+  kind === "MEMBER" || !to.hasOwnItems || region?.id === to.key;
+
 const peopleOf = (delegation: Delegation): Person[] =>
   delegation.delegates
     .filter(({ withdrawnAt }) => withdrawnAt === null)
     .map(({ participation }) => ({ id: participation.id, name: participation.displayName, delegation }));
 
-type EmptyRegion = Pick<PlannedRegion, "key" | "name" | "isOver" | "input">;
+type EmptyRegion = Pick<PlannedRegion, "key" | "name" | "isOver" | "hasOwnItems" | "input">;
 
 function existingRegion({ id, name, roundTable }: Conference["regions"][number]): EmptyRegion {
-  return { key: id, name, isOver: roundTable?.state === "CLOSED" || roundTable?.state === "CANCELLED", input: null };
+  const isOver = roundTable?.state === "CLOSED" || roundTable?.state === "CANCELLED";
+  const hasOwnItems = Boolean(roundTable?.agendaItems.length) && !roundTable?.meetsOnlyInSplits;
+  return { key: id, name, isOver, hasOwnItems, input: null };
 }
 
 function newRegions(
@@ -130,8 +143,14 @@ function newRegions(
   const ofSuggestions = suggested.map(({ code, names }) => {
     const { name } = names.find((one) => one.locale === locale)!;
     const nameTranslations = names.map((one) => ({ locale: one.locale, text: one.name }));
-    return { key: code, name, isOver: false, input: { code, name, nameTranslations } };
+    return { key: code, name, isOver: false, hasOwnItems: false, input: { code, name, nameTranslations } };
   });
-  const added = newNames.map((name) => ({ key: `new ${name}`, name, isOver: false, input: { name } }));
+  const added = newNames.map((name) => ({
+    key: `new ${name}`,
+    name,
+    isOver: false,
+    hasOwnItems: false,
+    input: { name },
+  }));
   return [...ofSuggestions, ...added];
 }

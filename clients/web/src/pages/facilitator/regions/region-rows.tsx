@@ -7,7 +7,7 @@ import { LimitedInput } from "../../../parts/forms/limited-field.js";
 import { Menu } from "../../../parts/menu.js";
 import { nameOf, searchable } from "../../../parts/names.js";
 import { Select } from "../../../parts/forms/select.js";
-import { type Choices, type Delegation, labelOf, mayStay, type Plan, type PlannedRegion } from "./plan.js";
+import { type Choices, type Delegation, labelOf, mayMove, mayStay, type Plan, type PlannedRegion } from "./plan.js";
 
 interface RegionRowsProps {
   readonly plan: Plan;
@@ -48,8 +48,7 @@ export function RegionRows({ plan, choices, onChange }: RegionRowsProps) {
             <div>
               {countriesOf(region)}
               <Warning region={region} />
-              {plan.meeting.includes(region) && <Unseated region={region} kind="OBSERVER" />}
-              {!region.isOver && <Unseated region={region} kind="MEMBER" />}
+              {!region.isOver && <Unseated region={region} />}
             </div>
             {plan.meeting.includes(region) && <Lead region={region} onChoose={(id) => chooseLead(region.key, id)} />}
           </section>
@@ -129,7 +128,8 @@ interface CountryProps {
 }
 
 function Country({ delegation, from, plan, onMove }: CountryProps) {
-  const others = [...plan.regions, ...(mayStay(plan.isFirst, delegation) ? [null] : [])].filter((to) => to !== from);
+  const regions = plan.regions.filter((to) => mayMove(delegation, to));
+  const others = [...regions, ...(mayStay(plan.isFirst, delegation) ? [null] : [])].filter((to) => to !== from);
   return (
     <li id={`country-${delegation.id}`}>
       <Menu className="split-country" label={nameOf(delegation)}>
@@ -160,14 +160,9 @@ function Warning({ region: { isOver, memberCount } }: { readonly region: Planned
   );
 }
 
-function Unseated({ region, kind }: { readonly region: PlannedRegion; readonly kind: Delegation["kind"] }) {
-  const names = region.unseated.flatMap((delegation) => (delegation.kind === kind ? nameOf(delegation) : []));
-  if (names.length === 0) return null;
-  return (
-    <p className="notice is-warning small">
-      {t(kind === "MEMBER" ? "split.lackSeats" : "split.getSeats", { names: list(names) })}
-    </p>
-  );
+function Unseated({ region: { unseated } }: { readonly region: PlannedRegion }) {
+  if (unseated.length === 0) return null;
+  return <p className="notice is-warning small">{t("split.lackSeats", { names: list(unseated.map(nameOf)) })}</p>;
 }
 
 function NewRegion({ plan, onAdd }: { readonly plan: Plan; readonly onAdd: (name: string) => void }) {

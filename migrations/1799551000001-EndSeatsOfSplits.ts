@@ -1,0 +1,80 @@
+import { randomInt } from "node:crypto";
+import type { QueryRunner } from "typeorm";
+
+interface GivenSeats {
+  readonly conferenceId: string;
+  readonly roundTableId: string;
+  readonly seatIds: string[];
+}
+
+/**
+ * Ends the seats that splits have given to observers at round tables with items of their own. The audit trail has a hash of
+ * the seats, so an event records the change. A closed trail takes none, so its conference stays as it is.
+ */
+export class EndSeatsOfSplits1799551000001 {
+  name = "EndSeatsOfSplits1799551000001";
+
+  async up(runner: QueryRunner): Promise<void> {
+    const given: GivenSeats[] = await runner.query(GIVEN_BY_SPLITS);
+    for (const { conferenceId, roundTableId: id, seatIds } of given) {
+      const readHash = async (): Promise<string> => ((await runner.query(HASH, [id])) as [{ hash: string }])[0].hash;
+      const before = await readHash();
+      await runner.query(CHECK_OUT, [seatIds]);
+      await runner.query("UPDATE seat SET ended_at = clock_timestamp() WHERE id = ANY($1)", [seatIds]);
+      const record = { content: [{ kind: "seats", id, before, after: await readHash() }] };
+      await runner.query(PUBLISH, [conferenceId, randomInt(1, 2 ** 31), JSON.stringify(record)]);
+    }
+  }
+}
+
+/** These end each mutation that gives seats, so the first one after the event of a seat says which mutation it was. */
+const LAST_EVENTS = "'SPLIT_CHANGED', 'ROUND_TABLES_CHANGED', 'DELEGATION_CHANGED', 'DELEGATIONS_ADDED'";
+
+/** Old events are only in the audit trail. A seat in a drafting group ends with that at the round table of its text. */
+const GIVEN_BY_SPLITS = `
+  WITH observer AS (
+    SELECT s.* FROM seat s JOIN live_topic l ON l.topic_id = s.conference_id AND NOT l.is_trail_closed
+    WHERE s.table_kind = 'REGIONAL' AND s.delegation_kind = 'OBSERVER' AND s.began_at IS NOT NULL AND s.ended_at IS NULL
+      AND EXISTS (SELECT FROM agenda_item WHERE round_table_id = s.round_table_id AND plenary_item_id IS NULL)
+  ), event AS (
+    SELECT topic_id, seq, kind, body FROM live_event
+    WHERE topic_id IN (SELECT round_table_id FROM observer) AND kind IN ('SEATS_CHANGED', ${LAST_EVENTS})
+    UNION ALL SELECT topic_id, topic_seq, kind, content::jsonb -> 'body' FROM trail_entry
+    WHERE topic_id IN (SELECT round_table_id FROM observer) AND kind IN ('SEATS_CHANGED', ${LAST_EVENTS})
+  ), given AS (
+    SELECT * FROM observer s WHERE 'SPLIT_CHANGED' = (
+      SELECT kind FROM event WHERE topic_id = s.round_table_id AND kind IN (${LAST_EVENTS}) AND seq > (
+        SELECT max(seq) FROM event WHERE topic_id = s.round_table_id AND body -> 'seatedIds' @> to_jsonb(s.delegation_id))
+      ORDER BY seq LIMIT 1)
+  )
+  SELECT s.conference_id AS "conferenceId", s.round_table_id AS "roundTableId", array_agg(s.id) AS "seatIds"
+  FROM given JOIN seat s ON s.delegation_id = given.delegation_id AND s.ended_at IS NULL
+  WHERE s.id = given.id OR s.round_table_id IN (
+    SELECT g.round_table_id FROM drafting_group g JOIN recommendation r ON r.id = g.origin_id
+    WHERE r.round_table_id = given.round_table_id)
+  GROUP BY 1, 2`;
+
+const HASH = `
+  SELECT encode(sha256(convert_to(jsonb_build_array(x.id, x.kind, x.region_id, x.code, x.title, x.title_translations,
+    ARRAY(SELECT jsonb_build_array(s.id, s.delegation_id, s.delegation_kind,
+            (extract(epoch FROM s.began_at) * 1000000)::bigint, (extract(epoch FROM s.ended_at) * 1000000)::bigint)
+          FROM seat s WHERE s.round_table_id = x.id ORDER BY s.id))::text, 'UTF8')), 'hex') AS hash
+  FROM round_table x WHERE x.id = $1`;
+
+/** A closed round table keeps its last attendance. A record needs an account, and gets that of the check-in. */
+const CHECK_OUT = `
+  INSERT INTO presence_record (id, seat_id, delegation_id, delegate_id, number, recorded_by, source)
+  SELECT gen_random_uuid(), seat_id, delegation_id, delegate_id, number + 1, recorded_by, 'WITHDRAWN' FROM (
+    SELECT DISTINCT ON (p.seat_id, p.delegate_id) p.*
+    FROM seat s JOIN round_table t ON t.id = s.round_table_id AND t.state <> 'CLOSED' JOIN presence_record p ON p.seat_id = s.id
+    WHERE s.id = ANY($1) ORDER BY p.seat_id, p.delegate_id, p.number DESC
+  ) newest WHERE number % 2 = 1`;
+
+const PUBLISH = `
+  WITH topic AS (
+    UPDATE live_topic t SET last_seq = t.last_seq + 1, mark = $2 FROM live_topic earlier
+    WHERE t.topic_id = $1 AND earlier.topic_id = t.topic_id RETURNING t.topic_id, t.last_seq, t.mark, earlier.mark AS prior
+  )
+  INSERT INTO live_event (scope_id, topic_id, seq, mark, prior, kind, body, record)
+  SELECT topic_id, topic_id, last_seq, mark, prior, 'ROUND_TABLES_CHANGED', jsonb_build_object('conferenceId', topic_id), $3::jsonb
+  FROM topic`;

@@ -1,0 +1,90 @@
+// Covers: migrations/ domain/split/prepare-regions.ts
+import { afterEach, beforeEach, expect, it } from "@jest/globals";
+import { migrate } from "../../src/platform/database/migrate.js";
+import { dataSourceOptions } from "../../src/server/data-source.js";
+import { startApp } from "../support/app.js";
+import { agendaItemIds, openBreakout } from "../support/breakout.js";
+import { presentAt, split } from "../support/split.js";
+import { buildStructure, change, outcomeOf, read, seatsAt } from "../support/structure.js";
+import { verifiedTrail, waitForCompleteTrail } from "../support/verified-trail.js";
+
+let app;
+beforeEach(async () => void (app = await startApp()));
+afterEach(() => app.close());
+
+async function migrateAgain(name) {
+  await app.sql("DELETE FROM migration WHERE starts_with(name, $1)", [name]);
+  expect(await migrate(dataSourceOptions(app.config.databaseUrl))).toEqual([expect.stringContaining(name)]);
+}
+
+/** As after the time for which events are kept. */
+async function leaveOnlyTrail(conferenceId) {
+  await waitForCompleteTrail(app, conferenceId);
+  await app.sql("UPDATE live_topic SET low_seq = last_seq + 1; DELETE FROM live_event");
+}
+
+it.each([
+  ["their events", async () => {}],
+  ["only the audit trail", leaveOnlyTrail],
+])("a seat that a split gave beside a region's own items ends, and other seats stay, with %s", async (_, age) => {
+  const structure = await buildStructure(app, { organisation: "Institute" });
+  const { conference, conferenceId, secretariat, tables, regions, idOf } = structure;
+  await change(secretariat, "changeDelegation", { delegationId: idOf("org"), regionId: regions.africa });
+  await change(secretariat, "changeSeats", { roundTableId: tables.africa, unseatDelegationIds: [idOf("org")] });
+  const delegations = [{ organisation: "Added", regionId: regions.africa }, { organisation: "Moved" }];
+  const added = await change(secretariat, "addDelegations", { conferenceId, delegations }, "delegations { id }");
+  await change(secretariat, "changeDelegation", { delegationId: added.delegations[1].id, regionId: regions.africa });
+  await change(secretariat, "changeSeats", { roundTableId: tables.americas, seatDelegationIds: [idOf("org")] });
+  const seats = () => Promise.all([tables.africa, tables.americas].map((id) => seatsAt(secretariat, id)));
+  const onPurpose = await seats();
+
+  const observer = await conference.as("head-org");
+  await change(observer, "checkIn", { roundTableId: tables.plenary });
+  await change(secretariat, "openRoundTable", { roundTableId: tables.plenary });
+  const { agendaItem } = await change(
+    secretariat,
+    "addAgendaItem",
+    { roundTableId: tables.plenary, title: "Split" },
+    "agendaItem { id }",
+  );
+  // The split takes Africa's own items for copies, and so gives the seat as release 0.6.0 does.
+  const [ownIds, plenaryIds] = await Promise.all(
+    [tables.africa, tables.plenary].map((id) => agendaItemIds(secretariat, id)),
+  );
+  const setOrigins = (ids) =>
+    app.sql(
+      "UPDATE agenda_item SET plenary_item_id = ($2::uuid[])[array_position($1, id)] WHERE id = ANY($1::uuid[])",
+      [ownIds, ids],
+    );
+  await setOrigins(plenaryIds);
+  const { AFRICA: africa } = await split(secretariat, agendaItem.id);
+  await migrateAgain("EndSeatsOfSplits");
+  expect(await presentAt(observer, africa)).toBe("org");
+  await setOrigins([]);
+
+  await age(conferenceId);
+  await migrateAgain("EndSeatsOfSplits");
+  expect(await seats()).toEqual(onPurpose);
+  expect(await read(observer, "roundTable", tables.africa, "id")).toBeNull();
+  await change(secretariat, "changeSeats", { roundTableId: tables.africa, seatDelegationIds: [idOf("org")] });
+  await migrateAgain("EndSeatsOfSplits");
+  expect(await presentAt(observer, africa)).toBe("");
+  expect((await verifiedTrail(app, conferenceId)).findings).toEqual([]);
+});
+
+it.each([
+  ["its events", async () => {}],
+  ["only the audit trail", leaveOnlyTrail],
+])("a breakout remembers that it has hidden names, with %s", async (_, age) => {
+  const { conference, conferenceId, secretariat, tables } = await buildStructure(app, { furtherItems: 1 });
+  const ids = [];
+  for (const [index, itemId] of (await agendaItemIds(secretariat, tables.africa)).entries())
+    ids.push(await openBreakout(secretariat, itemId, { hidesNames: index > 0 }));
+  await change(secretariat, "changeBreakout", { breakoutId: ids[2], hidesNames: false });
+  await age(conferenceId);
+  await app.sql("ALTER TABLE breakout DROP has_hidden_names");
+  await migrateAgain("RememberHiddenNames");
+  const head = await conference.as("head-zm");
+  const post = (breakoutId) => outcomeOf(head, "postIdea", { breakoutId, kind: "REQUEST", body: "Fuel", locale: "EN" });
+  expect(await Promise.all(ids.map(post))).toEqual(["OK", "OK", "NAMES_SETTING_CHANGED"]);
+});
