@@ -11,7 +11,7 @@ import {
   missingCreate,
   mixedOwners,
 } from "../server/database-role/check-role.js";
-import { compareRights, currentRole, PROTECTED_TABLES, TABLE_RIGHTS } from "../server/database-role/rights.js";
+import { currentRole, lackingRights, PROTECTED_TABLES, TABLE_RIGHTS } from "../server/database-role/rights.js";
 import { SEQUENCES, tablesOfRotunda } from "../server/database-role/rights.js";
 import { CommandRefused, describeDatabase, say, withConnection } from "./command.js";
 
@@ -100,7 +100,7 @@ async function setRights(client: Client, role: string): Promise<void> {
 
 /** If a role may not grant a right that it has, PostgreSQL only warns. */
 async function requireGranted(client: Client, role: string, schema: string): Promise<void> {
-  const { missing } = await compareRights(client, role);
+  const missing = await lackingRights(client, role);
   const { rows } = await client.query<{ mayConnect: boolean; mayUse: boolean }>(
     `SELECT has_database_privilege($1, current_database(), 'CONNECT') AS "mayConnect",
        has_schema_privilege($1, $2, 'USAGE') AS "mayUse"`,

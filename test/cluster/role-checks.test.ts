@@ -1,5 +1,6 @@
 // Covers: server/database-role/ cli/doctor/role.ts cli/grant.ts
 import { afterEach, beforeAll, expect, it } from "@jest/globals";
+import { randomBytes } from "node:crypto";
 import { withConnection } from "../../src/cli/command.js";
 import { checkRole } from "../../src/cli/doctor/role.js";
 import { backupObstacle } from "../../src/server/database-role/check-role.js";
@@ -10,6 +11,8 @@ import { useRestrictedRole } from "../support/restricted-role.js";
 
 const role = useRestrictedRole();
 const APP = role.quoted;
+// Roles belong to the whole server, which other tests share.
+const [HIGH, MIDDLE] = ["high", "middle"].map((name) => `${name}_${randomBytes(4).toString("hex")}`);
 const check = (url = role.url()) => withConnection(url, checkRole);
 const obstacle = () => withConnection(role.url(), (client) => backupObstacle(client));
 const only = (level: string, message: RegExp | string) => [
@@ -65,6 +68,32 @@ it.each([
     /UPDATE, DELETE on trail_entry, trail_head/,
   ],
   [
+    "a superuser, without INHERIT and through another role",
+    `CREATE ROLE ${HIGH} SUPERUSER; CREATE ROLE ${MIDDLE} NOINHERIT IN ROLE ${HIGH} ROLE ${APP}`,
+    `DROP ROLE ${MIDDLE}, ${HIGH}`,
+    /It is a member of high_\w+, which is a superuser\.$/,
+  ],
+  [
+    "rights that it does not inherit",
+    `CREATE ROLE ${MIDDLE} NOINHERIT IN ROLE pg_write_all_data ROLE ${APP}`,
+    `DROP ROLE ${MIDDLE}`,
+    /UPDATE, DELETE on trail_entry, trail_head/,
+  ],
+  [
+    "programs of the server",
+    `GRANT pg_execute_server_program TO ${APP}`,
+    `REVOKE pg_execute_server_program FROM ${APP}`,
+    /It is a member of pg_execute_server_program, which can use files or programs/,
+  ],
+  ["REPLICATION", `ALTER ROLE ${APP} REPLICATION`, `ALTER ROLE ${APP} NOREPLICATION`, /It has REPLICATION\./],
+  [
+    "a setting",
+    `GRANT SET ON PARAMETER session_replication_role TO ${APP}`,
+    `REVOKE SET ON PARAMETER session_replication_role FROM ${APP}`,
+    /It can switch off triggers/,
+  ],
+  ["a trigger", `GRANT TRIGGER ON vote TO ${APP}`, `REVOKE TRIGGER ON vote FROM ${APP}`, /It has TRIGGER on vote\./],
+  [
     "CREATE",
     "GRANT CREATE ON SCHEMA public TO PUBLIC",
     "REVOKE CREATE ON SCHEMA public FROM PUBLIC",
@@ -112,6 +141,13 @@ it.each([
   await change(sql, reverse);
   expect(await obstacle()).toMatch(message);
   expect(await check()).toMatchObject({ isUsable: true, findings: [{ level: "ok" }] });
+});
+
+it("does not say in the grant that a member of a superuser cannot change the audit trail", async () => {
+  await change(`CREATE ROLE ${HIGH} SUPERUSER ROLE ${APP}`, `DROP ROLE ${HIGH}`);
+  const { out } = await role.grant();
+  expect(out).toContain("which is a superuser");
+  expect(out).not.toContain("cannot change the audit trail");
 });
 
 it("leads out of mistakes with owners, and not in a circle", async () => {

@@ -4,8 +4,9 @@ import { migrationState } from "../../platform/database/migration-state.js";
 import { NewerTables } from "../../platform/database/other-releases.js";
 import { grantCommand, remedy, remedyAfterBackup, WRONG_OWNER } from "./advice.js";
 import {
-  compareRights,
   currentRole,
+  lackingRights,
+  needlessRights,
   powersOf,
   type Role,
   tablesOfOthers,
@@ -70,7 +71,7 @@ export async function mixedOwners(client: ClientBase, owner: string): Promise<st
 /** Returns null if the role has all rights that a server needs. `isReadable`: it can at least read every table. */
 export async function missingRights(client: ClientBase): Promise<{ message: string; isReadable: boolean } | null> {
   const { name, owner, isOwner } = await currentRole(client);
-  const { missing } = await compareRights(client, name);
+  const missing = await lackingRights(client, name);
   if (missing.size === 0) return null;
   const advice = isOwner
     ? ((await mixedOwners(client, owner!)) ?? "It owns the tables, so it can GRANT this to itself.")
@@ -83,7 +84,7 @@ export async function missingRights(client: ClientBase): Promise<{ message: stri
 
 /** Returns a warning if a role that does not own the tables is less restricted than it seems, otherwise null. */
 export async function excessRights(client: ClientBase, role: string): Promise<string | null> {
-  const { excess } = await compareRights(client, role);
+  const excess = await needlessRights(client, role);
   const reasons = [...(await powersOf(client, role)), ...(excess.size > 0 ? [`has ${inWords(excess)}`] : [])];
   if (reasons.length === 0) return null;
   return `The role ${role} has more rights than a server needs, which weakens the protection of the audit trail. It ${reasons.join(", and ")}.`;

@@ -75,28 +75,42 @@ export async function tablesOfOthers(client: ClientBase): Promise<string[]> {
 /** Names of tables by right. */
 export type TablesByRight = ReadonlyMap<string, readonly string[]>;
 
-export interface Differences {
-  readonly missing: TablesByRight;
-  /** Rights on protected tables that a server does not need. */
-  readonly excess: TablesByRight;
+/** Returns the rights on the existing tables that a server needs, and a role lacks. Inherited rights count. */
+export async function lackingRights(client: ClientBase, role: string): Promise<TablesByRight> {
+  return rightsWhere(client, role, `is_needed AND NOT has_table_privilege($1, to_regclass(name), "right")`);
 }
 
-/** Compares the rights of a role on the existing tables with those that a server needs. Inherited rights count. */
-export async function compareRights(client: ClientBase, role: string): Promise<Differences> {
-  const { rows } = await client.query<{ table: string; right: string; isHeld: boolean; isHeldInPart: boolean }>(
-    `SELECT name AS table, "right", has_table_privilege($1, to_regclass(name), "right") AS "isHeld",
-       CASE WHEN "right" IN ('INSERT', 'UPDATE') THEN has_any_column_privilege($1, to_regclass(name), "right") END AS "isHeldInPart"
-     FROM unnest($2::text[]) AS name, unnest($3::text[]) WITH ORDINALITY AS rights ("right", position)
-     WHERE to_regclass(name) IS NOT NULL ORDER BY position, name`,
-    [role, await tablesOfRotunda(), [...TABLE_RIGHTS, "TRUNCATE", "TRIGGER"]],
+/**
+ * Returns the rights that a server does not need, and that a role has or can get with SET ROLE. TRIGGER lets it replace a guard.
+ * `powersOf()` names superusers and the owner, who have all.
+ */
+export async function needlessRights(client: ClientBase, role: string): Promise<TablesByRight> {
+  return rightsWhere(
+    client,
+    role,
+    `NOT is_needed AND EXISTS (
+       SELECT FROM pg_roles r, pg_class c WHERE c.oid = to_regclass(name) AND pg_has_role($1, r.oid, 'MEMBER')
+         AND NOT pg_has_role(r.oid, c.relowner, 'USAGE') AND CASE WHEN "right" IN ('INSERT', 'UPDATE')
+           THEN has_any_column_privilege(r.oid, c.oid, "right") ELSE has_table_privilege(r.oid, c.oid, "right") END)`,
   );
-  const [missing, excess] = [new Map<string, string[]>(), new Map<string, string[]>()];
-  for (const { table, right, isHeld, isHeldInPart } of rows) {
-    const isNeeded = (PROTECTED_TABLES.get(table) ?? (TABLE_RIGHTS as readonly string[])).includes(right);
-    if (isNeeded && !isHeld) missing.getOrInsert(right, []).push(table);
-    if (!isNeeded && (isHeld || isHeldInPart) && PROTECTED_TABLES.has(table)) excess.getOrInsert(right, []).push(table);
-  }
-  return { missing, excess };
+}
+
+async function rightsWhere(client: ClientBase, role: string, condition: string): Promise<TablesByRight> {
+  const tables = await tablesOfRotunda();
+  const all = [...TABLE_RIGHTS, "TRUNCATE", "TRIGGER"].flatMap((right) =>
+    tables.toSorted().map((name) => {
+      const needed: readonly string[] = PROTECTED_TABLES.get(name) ?? TABLE_RIGHTS;
+      return { name, right, is_needed: needed.includes(right) };
+    }),
+  );
+  const { rows } = await client.query<{ name: string; right: string }>(
+    `SELECT name, "right" FROM ROWS FROM (json_to_recordset($2) AS (name text, "right" text, is_needed boolean)) WITH ORDINALITY
+     WHERE ${condition} ORDER BY ordinality`,
+    [role, JSON.stringify(all)],
+  );
+  const byRight = new Map<string, string[]>();
+  for (const { name, right } of rows) byRight.getOrInsert(right, []).push(name);
+  return byRight;
 }
 
 /** Returns what pg_dump would read, but the role cannot. This includes other schemas. */
@@ -119,19 +133,29 @@ export async function unreadableForBackup(client: ClientBase, role: string): Pro
   return rows.map(({ name }) => name);
 }
 
-/** Returns how a role that does not own the tables could still get at them, in words that follow "It". */
+/**
+ * Returns how a role that does not own the tables could still get at them, in words that follow "It". With SET ROLE, it has the
+ * powers of every role of which it is a member, also without INHERIT or through other roles.
+ */
 export async function powersOf(client: ClientBase, role: string): Promise<string[]> {
   const { rows } = await client.query<{ power: string }>(
-    `SELECT power FROM pg_roles r, pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace,
+    `SELECT DISTINCT ON (rank) CASE WHEN r.rolname = $1 THEN power ELSE format('is a member of %s, which %s', r.rolname, power) END AS power
+     FROM pg_roles r, pg_database d, pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace,
        LATERAL (VALUES
-         (pg_has_role(r.oid, c.relowner, 'MEMBER'), 'is a member of the role that owns the tables'),
-         (pg_has_role(r.oid, n.nspowner, 'MEMBER')
-           OR pg_has_role(r.oid, (SELECT datdba FROM pg_database WHERE datname = current_database()), 'MEMBER'),
-           'owns the database or its schema'),
-         (has_schema_privilege(r.oid, n.oid, 'CREATE'), 'has CREATE on the schema'),
-         (r.rolcreaterole AND current_setting('server_version_num')::int < 160000, 'has CREATEROLE')
-       ) AS powers (is_held, power)
-     WHERE r.rolname = $1 AND c.oid = to_regclass('migration') AND is_held`,
+         (1, r.rolsuper, 'is a superuser'),
+         (2, r.oid = c.relowner, 'owns the tables'),
+         (3, r.oid IN (n.nspowner, d.datdba), 'owns the database or its schema'),
+         (4, has_schema_privilege(r.oid, n.oid, 'CREATE'), 'has CREATE on the schema'),
+         (5, r.rolcreaterole AND current_setting('server_version_num')::int < 160000, 'has CREATEROLE'),
+         (6, r.rolreplication, 'has REPLICATION'),
+         (7, r.rolname IN ('pg_execute_server_program', 'pg_read_server_files', 'pg_write_server_files'),
+           'can use files or programs of the database server'),
+         (8, has_parameter_privilege(r.oid, 'session_replication_role', 'SET, ALTER SYSTEM'),
+           'can switch off triggers with session_replication_role')
+       ) AS powers (rank, is_held, power)
+     WHERE pg_has_role($1, r.oid, 'MEMBER') AND d.datname = current_database() AND c.oid = to_regclass('migration')
+       AND is_held AND (rank = 1 OR NOT r.rolsuper)
+     ORDER BY rank, r.rolname <> $1, r.rolname`,
     [role],
   );
   return rows.map(({ power }) => power);
