@@ -84,6 +84,14 @@ describe("a hidden name", () => {
     expect(await entriesFor(secretariat)).not.toBeNull();
   });
 
+  it("does not lead a delegate in the secretariat from a person to an idea that can be erased", async () => {
+    const textId = await postIdea(zambia, await newBreakout({ hidesNames: true }), "Erasable");
+    const fields = `erasableTexts(authorId: "${await participationOf(zambia)}") { textId }`;
+    const foundBy = async (client) => (await read(client, "conference", conference.id, fields)).erasableTexts;
+    expect(await foundBy(secretariat)).toContainEqual({ textId });
+    expect(await foundBy(readers.inSecretariat)).not.toContainEqual({ textId });
+  });
+
   it("cannot be found by trying delegations in a correction", async () => {
     const breakoutId = await newBreakout({ hidesNames: true });
     const [zm, ke] = ["zm", "ng"].map((code) => delegations.get(code).id);

@@ -209,6 +209,19 @@ describeInBrowser("a breakout on the delegate page", () => {
     }
   });
 
+  it("asks again before it posts with a name what was typed while names were hidden", async () => {
+    await table.openBreakout({ hidesNames: true });
+    const { page } = await table.visit(ZAMBIA, PHONE);
+    await field(page).fill("Our neighbour shelters smugglers");
+    await table.demo.chair.mutate("changeBreakout", { breakoutId: table.breakoutId, hidesNames: false });
+    await expectText(page.locator(".idea-under"), "Zambia");
+    await button(page, "Post this challenge").tap();
+    await page.getByText("changed whether names are shown").waitFor();
+    expect(await table.readIdeas("id")).toEqual([]);
+    await button(page, "Post this challenge").tap();
+    await expectCount(words(page), 1);
+  });
+
   it("names priorities, shows the result, and starts a text from a topic", async () => {
     await table.openBreakout();
     await table.createTopic("Borders", [await table.post("ke", "Offline posts")]);
