@@ -11,6 +11,7 @@ import {
   EventsKeptEvent,
 } from "../domain/conference/conference.events.js";
 import type { IssuedCode } from "../domain/identity/access-code.service.js";
+import { hasAccess } from "../domain/identity/open-sessions.js";
 import type { EventClass } from "../event-log/declared-event.js";
 import type { Transaction } from "../event-log/transactions.js";
 import type { Infrastructure } from "../server/infrastructure.js";
@@ -106,6 +107,8 @@ export async function issueCode(options: OwnerOptions & { days: number }): Promi
       const found = await accountOf(tx, owner);
       if (found.isSuspended)
         throw new CommandRefused(`The account ${found.id} is suspended, so its access codes do not work.`);
+      if (!(await hasAccess(tx, found.id)))
+        throw new CommandRefused(`${found.name} has no function left, and so no access. The secretariat can give one.`);
       record(tx, EmergencyCodeIssuedEvent, found);
       return { account: found, issued: await codes.issue(tx, found.id, expiresAt, null) };
     }),

@@ -4,6 +4,7 @@ import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { type DelegationIds, delegationsOf, eventTypes, participationOf } from "../support/delegations.js";
 import { eventsDuring } from "../support/events.js";
+import { keepAccess } from "../support/keep-access.js";
 import { followRoundTable, openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 
 const CALL =
@@ -289,6 +290,7 @@ describe("the chair", () => {
     const facilitator = await appointmentOf("FACILITATOR");
     const ballotId = await openBallot(roundTable);
     const watch = await followRoundTable(secretariat, roundTable.id, `__typename ${HANDED_OVER}`);
+    await keepAccess(server, roundTable.chair);
     await secretariat.mutate("endAppointment", { appointmentId: facilitator });
     expect(await appoint(roundTable.chair, "FACILITATOR")).toMatchObject({ code: "INVALID_STATE" });
     await secretariat.execute("CloseBallot", { ballotId });

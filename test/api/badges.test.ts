@@ -184,7 +184,7 @@ describe("badges", () => {
     const rows = await server.sql<{ id: string }>(
       `WITH a AS (INSERT INTO account (id, conference_id, display_name) SELECT gen_random_uuid(), $1, 'Guest ' || n FROM generate_series(1, 200) n RETURNING id, display_name)
        INSERT INTO participation (id, account_id, conference_id, display_name, is_secretariat, is_credentials_officer)
-       SELECT gen_random_uuid(), id, $1, display_name, false, false FROM a RETURNING id`,
+       SELECT gen_random_uuid(), id, $1, display_name, false, true FROM a RETURNING id`,
       [viewers.other.id],
     );
     const participationIds = rows.map((row) => row.id);

@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import type { Client, Watch } from "../support/client.js";
 import { eventually } from "../support/eventually.js";
+import { keepAccess } from "../support/keep-access.js";
 import { metricOf } from "../support/metrics.js";
 import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { useServer } from "../support/server.js";
@@ -148,6 +149,7 @@ describe("the events of a conference", () => {
 
   it("end with REVOKED when the last admission ends", async () => {
     const { observer } = viewers.as;
+    await keepAccess(server, observer);
     const watch = follow(observer, await cursorsOf(observer));
     await comment(africa, "started");
     await watch.until(1);

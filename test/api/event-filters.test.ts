@@ -3,6 +3,7 @@ import { beforeAll, describe, expect, it } from "@jest/globals";
 import type { Client, Watch } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { eventually } from "../support/eventually.js";
+import { keepAccess } from "../support/keep-access.js";
 import { metricOf } from "../support/metrics.js";
 import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { propose } from "../support/plenary.js";
@@ -199,6 +200,7 @@ describe("filtered subscriptions", () => {
       id: roundTable.id,
     });
     const appointmentId = data.roundTable.appointments.find(({ role }: any) => role === "OBSERVER").id;
+    await keepAccess(server, observer);
     await secretariat.mutate("endAppointment", { appointmentId });
     expect([await endCodesOf(watch), watch.messages.length]).toEqual([["REVOKED"], 1]);
   });

@@ -167,41 +167,15 @@ describe("an external id", () => {
   });
 });
 
-describe("withdrawDelegate", () => {
+it("a token ends the access of a person whom it withdraws, and cannot give it back", async () => {
   const statusOf = async (client: Client): Promise<number> => (await client.send("{ viewer { id } }")).status;
-  const end = (delegateId: string): Promise<string> =>
-    outcomeOf(program, "withdrawDelegate", { delegateId, endAccess: true });
-
-  it("ends the access only with endAccess, also later", async () => {
-    const { id, participation } = await add("1", "Ada");
-    const ada = await signInAs(server, secretariat, participation.id);
-    await change(program, "withdrawDelegate", { delegateId: id });
-    expect(await statusOf(ada)).toBe(200);
-    const back = await add("1", "Ada");
-    expect([await end(id), await statusOf(ada)]).toEqual(["PERSON_HAS_DELEGATION", 200]);
-    await change(program, "withdrawDelegate", { delegateId: back.id });
-    expect([await end(back.id), await end(back.id), await statusOf(ada)]).toEqual(["OK", "OK", 401]);
-    expect((await verifiedTrail(server, scene.conferenceId)).findings).toEqual([]);
-  });
-
-  it("never ends the access of the staff", async () => {
-    for (const staff of [
-      secretariat,
-      await scene.conference.as("officer"),
-      await scene.conference.as("facilitator-africa"),
-    ]) {
-      const input = {
-        delegationId: scene.idOf("zm"),
-        participationId: await participationOf(staff),
-        function: "ADVISER",
-      };
-      const { delegate } = await change(secretariat, "addDelegate", input, "delegate { id }");
-      expect([await end(delegate.id), await statusOf(staff)]).toEqual(["PERSON_IS_STAFF", 200]);
-      expect(
-        await server.sql("SELECT FROM delegate WHERE id = $1 AND withdrawn_at IS NULL", [delegate.id]),
-      ).toHaveLength(1);
-    }
-  });
+  const { id, participation } = await add("1", "Ada");
+  const ada = await signInAs(server, secretariat, participation.id);
+  await change(program, "withdrawDelegate", { delegateId: id });
+  expect(await statusOf(ada)).toBe(401);
+  expect((await add("1", "Ada")).participation.id).toBe(participation.id);
+  expect(await statusOf(ada)).toBe(401);
+  expect((await verifiedTrail(server, scene.conferenceId)).findings).toEqual([]);
 });
 
 it("a token cannot give an external id to a delegate who belongs to the staff, but the secretariat can", async () => {

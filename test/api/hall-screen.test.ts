@@ -195,10 +195,11 @@ describe("hall screens", () => {
     const id = await participationOf(client);
     const own = data.roundTable.appointments.find((one: any) => one.participation.id === id);
     await viewers.as.secretariat.mutate("endAppointment", { appointmentId: own.id });
-    expect(await endCodesOf(watch)).toEqual(["REVOKED"]);
+    await watch.ended; // by the event, or with the sign-in if the server checks that first
+    expect(watch.messages).toEqual([]);
     const readRoundTable = async (): Promise<unknown> =>
-      (await client.send("query($id: ID!) { roundTable(id: $id) { id } }", { id: roundTable.id })).data.roundTable;
-    expect(await readRoundTable()).toBeNull();
+      (await client.send("query($id: ID!) { roundTable(id: $id) { id } }", { id: roundTable.id })).data?.roundTable;
+    expect(await readRoundTable()).toBeUndefined();
     await screen();
     expect(await readRoundTable()).toEqual({ id: roundTable.id });
   });

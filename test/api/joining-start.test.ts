@@ -1,6 +1,7 @@
 import { expect, it } from "@jest/globals";
 import { download, downloadRows } from "../support/files.js";
 import { invitationOf, newSecret, startRoundTable, visitor } from "../support/joining.js";
+import { keepAccess } from "../support/keep-access.js";
 import { followRoundTable } from "../support/open-round-table.js";
 import { recountAfter } from "../support/recount.js";
 import { mutateTwice } from "../support/repeater.js";
@@ -62,6 +63,7 @@ it("provisional conclusions are only for people at the only round table", async 
   expect(await titlesFor(kenya)).toEqual({ items: [{ title: "Ports" }] });
 
   const { seats } = await read(chair, "roundTable", table.roundTableId, "seats { delegation { delegates { id } } }");
+  await keepAccess(server, kenya);
   await change(chair, "withdrawDelegate", { delegateId: seats[0].delegation.delegates[0].id });
   expect(await titlesFor(kenya)).toBeNull();
   expect(await downloadRows(kenya!, "conclusions", conferenceId)).toBeNull();

@@ -5,6 +5,7 @@ import type { Client, Watch } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { participationOf } from "../support/delegations.js";
 import { eventually } from "../support/eventually.js";
+import { keepAccess } from "../support/keep-access.js";
 import { minimalOperation, rootFields } from "../support/published-schema.js";
 import { propose } from "../support/plenary.js";
 import { followRoundTable, openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
@@ -115,6 +116,7 @@ describe("the end of an admission to a round table", () => {
     "ends the person's subscriptions on every device and hides the round table, while others continue ($what)",
     async ({ who, name, end }) => {
       const devices = [await conference.as(who), await conference.as(who)];
+      await keepAccess(server, devices[0]);
       const others = [
         await conference.as("head-ng"),
         await conference.as(who === "head-zm" ? "alternate-zm" : "secretariat"),

@@ -38,19 +38,18 @@ describe("an API token with the scope STRUCTURE", () => {
     expect((await verifiedTrail(server, conferenceId)).findings).toEqual([]);
   });
 
-  it("moves no country whose people could get in, even after it has withdrawn them", async () => {
+  it("moves no country whose people could get in", async () => {
     const delegationId = scene.idOf("zm");
     const delegates = await server.sql("SELECT id FROM delegate WHERE delegation_id = $1", [delegationId]);
-    for (const endAccess of [false, true]) {
-      expect(await move(delegationId)).toBe("WOULD_ADMIT_PEOPLE");
-      for (const { id } of delegates) await change(program, "withdrawDelegate", { delegateId: id, endAccess });
-    }
+    expect(await move(delegationId)).toBe("WOULD_ADMIT_PEOPLE");
+    for (const { id } of delegates) await change(program, "withdrawDelegate", { delegateId: id });
     expect(await move(delegationId)).toBe("OK");
   });
 
   it("brings back no delegation with a former delegate who can sign in", async () => {
     const participationId = await participationOf(await scene.conference.as("head-zm"));
     await change(program, "withdrawDelegation", { delegationId: scene.idOf("zm") });
+    await change(scene.secretariat, "appointCredentialsOfficer", { participationId });
     await change(scene.secretariat, "issueAccessCode", { participationId });
     expect(await add({ countryCode: "ZM", regionId: scene.regions.africa })).toBe("WOULD_ADMIT_PEOPLE");
   });

@@ -6,6 +6,7 @@ import { createTopic, openBreakout, openRanking, postIdea, readNode } from "../s
 import type { Client } from "../support/client.js";
 import { agree, delegationIdOf, replaceWords } from "../support/drafting.js";
 import { eventually } from "../support/eventually.js";
+import { keepAccess } from "../support/keep-access.js";
 import { expectSuccess } from "../support/presentation.js";
 import { mutateTwice } from "../support/repeater.js";
 import { useServer } from "../support/server.js";
@@ -88,6 +89,7 @@ describe("a translator", () => {
     });
 
     const task = await taskFor(translator, id, "Nobody may know who we are.");
+    await keepAccess(server, translator);
     const watch = translator.subscribe(`subscription { liveTranslationDesk(roundTableId: "${id}") { isOver } }`);
     await watch.until(1);
     await expectSuccess(

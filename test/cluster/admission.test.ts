@@ -112,6 +112,8 @@ describe.each(["postgres", "redis"])("revoked admissions on three nodes with an 
   const withdraw = async (those: readonly Head[]): Promise<void> => {
     const plenary = roundTables.find((roundTable) => roundTable.kind === "PLENARY")!;
     for (const { code, roundTableId, delegateId, participationId } of those) {
+      // With another function, the end of the sign-in cannot overtake that of the subscriptions.
+      await mutation(people.anyNode(), "appointCredentialsOfficer", { participationId });
       const regional = roundTables.find((roundTable) => roundTable.id === roundTableId)!;
       const [here, there] = [people.anyNode(), people.anyNode()];
       const watches = await Promise.all([follow(code, here, regional), follow(code, there, plenary)]);

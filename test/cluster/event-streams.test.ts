@@ -6,6 +6,7 @@ import { Client as Urql, fetchExchange } from "@urql/core";
 import type { Client, Watch } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { eventually } from "../support/eventually.js";
+import { keepAccess } from "../support/keep-access.js";
 import { metricOf } from "../support/metrics.js";
 import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { bearer, post, RawSocket } from "../support/raw-requests.js";
@@ -117,6 +118,7 @@ describe("a subscription over server-sent events", () => {
 
   it("ends with the admission, before the event that ends it", async () => {
     const [secretariat, rapporteur] = [await conference.as("secretariat"), await conference.as("rapporteur-africa")];
+    await keepAccess(server, rapporteur);
     const watch = rapporteur.stream(EVENTS, await fromNow(rapporteur));
     await comment("before");
     await watch.until(1);

@@ -5,6 +5,7 @@ import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { agree, replaceWords } from "../support/drafting.js";
 import { eventually } from "../support/eventually.js";
+import { keepAccess } from "../support/keep-access.js";
 import { followText, liveDocument, newestOf, watchText } from "../support/live-text.js";
 import { metricOf } from "../support/metrics.js";
 import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
@@ -63,6 +64,7 @@ describe("a live text", () => {
   });
 
   it("finds changes that have no event, and shows none that came with the end of the admission", async () => {
+    await keepAccess(server, await conference.as("observer-africa"));
     const watch = await watchText(other.client((await conference.as("observer-africa")).token), id, "title");
     await server.sql("UPDATE recommendation SET title = 'Corrected' WHERE id = $1", [id]);
     await watch.until(2);

@@ -53,7 +53,7 @@ async function deskWithGuests(count: number): Promise<MailDesk> {
     `WITH a AS (INSERT INTO account (id, conference_id, display_name)
        SELECT gen_random_uuid(), $1, 'Guest ' || n FROM generate_series(1, $2) n RETURNING id, display_name),
      p AS (INSERT INTO participation (id, account_id, conference_id, display_name, is_secretariat, is_credentials_officer)
-       SELECT gen_random_uuid(), id, $1, display_name, false, false FROM a RETURNING id)
+       SELECT gen_random_uuid(), id, $1, display_name, false, true FROM a RETURNING id)
      INSERT INTO contact (participation_id, address) SELECT id, id || '@example.org' FROM p`,
     [desk.conference.id, count],
   );

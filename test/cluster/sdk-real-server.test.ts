@@ -11,6 +11,7 @@ import { followState, type Live, type LiveEvent, resume } from "../../clients/sd
 import { type Session, signIn as openSession } from "../../clients/sdk/session.js";
 import { useServer } from "../support/server.js";
 import { buildConference, type TestConference } from "../support/conference.js";
+import { keepAccess } from "../support/keep-access.js";
 import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { until } from "../client/fake-feed.js";
 import { BreakableProxy } from "../client/breakable-proxy.js";
@@ -279,6 +280,7 @@ describe("the SDK with a real server", () => {
 
     it("ends with REVOKED after the last allowed event if the admission ends", async () => {
       const secretariat = await conference.as("secretariat");
+      await keepAccess(server, await conference.as("rapporteur-africa"));
       const display = await open(follow, await signIn("rapporteur-africa", transport));
       const admitted = await open(follow, await signIn("head-zm", transport));
       await Promise.all([display, admitted].map(isLive));

@@ -5,6 +5,7 @@ import { gunzipSync } from "node:zlib";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { getOperationAST, isObjectType, Kind, parse } from "graphql";
 import type { Client } from "../support/client.js";
+import { keepAccess } from "../support/keep-access.js";
 import { metricOf } from "../support/metrics.js";
 import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { exampleOperations, exampleVariables, webOperations } from "../support/operations.js";
@@ -168,6 +169,7 @@ describe("requests that share a read", () => {
     const query = webOperations.get("DelegateRoundTable")!;
     const variables = { id: roundTable.id, locale: "ES" };
     const [first, removed, signedOut] = [...roundTable.heads.values()];
+    await keepAccess(server, removed);
     const { data } = await removed!.run("Me");
     let running: Promise<string>;
     let waiting: Promise<string>[] = [];

@@ -143,6 +143,8 @@ describeInBrowser("open pages while the structure changes", () => {
     await expectText(row, "Alternate · Credentials officer");
     await send("withdrawDelegate", { delegateId: delegate.id });
     await expectCount(row.getByText("Tanzania"), 0);
+    await send("dismissCredentialsOfficer", { participationId: delegate.participation.id });
+    await expectCount(row, 0);
     await list.close();
   });
 

@@ -4,10 +4,12 @@ import { requireId, requireOneOf, requireText } from "../../platform/graphql/inp
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
+import { keepAccessEnded } from "../conference/access/people-without-function.js";
 import { mayManage } from "../conference/conference.policy.js";
 import { Participation } from "../conference/participation.entity.js";
 import { insertPerson } from "../conference/write-participations.js";
 import { Delegate, DelegateFunction } from "../conference/delegations/delegate.entity.js";
+import type { AccessCodeService } from "../identity/access-code.service.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseState, refuseViewer, requireRoom } from "../refusals.js";
 import { requirePerson } from "../round-table/hall-screens/hall-screen.service.js";
@@ -43,7 +45,10 @@ const HAND_OVER_HEAD: Permission = {
 
 /** Adds delegates and changes their functions. `AppointmentService.withdrawDelegate` removes them. */
 export class DelegateService {
-  constructor(private readonly transactions: Transactions) {}
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly codes: AccessCodeService,
+  ) {}
 
   /** Adds a participant of the conference, or a new person by name, who can sign in after the secretariat issues a code. */
   async add(viewer: Viewer, input: AddDelegateInput): Promise<Delegate> {
@@ -59,6 +64,7 @@ export class DelegateService {
       requireRoom("QUOTA_REACHED", await tx.countBy(Delegate, { delegationId }), QUOTAS.delegatesEverAdded, message);
       await requireRoomForDelegates(tx, access.delegation.conferenceId, 1);
       const { id: participationId, accountId, conferenceId } = await participationFor(tx, access, person);
+      if (!mayManage(access.actor) && input.participationId) await keepAccessEnded(tx, this.codes, [participationId]);
       const id = uuidv7();
       await tx.insert(Delegate, { id, delegationId, participationId, conferenceId, function: input.function });
       // The person may already be subscribed to a round table, for example as an observer, and now has another role there.

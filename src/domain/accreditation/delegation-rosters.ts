@@ -1,4 +1,5 @@
 import type { EntityManager } from "typeorm";
+import { hasFunction } from "../identity/functions.policy.js";
 import { normalizeText, textProblem } from "../../platform/kernel/text.js";
 import { countryNames, type NamesByTag } from "../conference/countries/country-names.rules.js";
 import { CHAIR_POSITION } from "../conference/delegations/delegation.entity.js";
@@ -87,8 +88,7 @@ export function contactsOf(
   addresses: readonly string[],
 ): Promise<StoredContact[]> {
   return tx.query(
-    `SELECT p.id AS "participationId", p.display_name AS name, c.address, c.language,
-            NOT p.is_secretariat AND coalesce((SELECT bool_and(d.withdrawn_at IS NOT NULL) FROM delegate d WHERE d.participation_id = p.id), false) AS "hasLeft"
+    `SELECT p.id AS "participationId", p.display_name AS name, c.address, c.language, NOT ${hasFunction("p")} AS "hasLeft"
      FROM contact c JOIN participation p ON p.id = c.participation_id
      WHERE p.conference_id = $1
        AND (p.id IN (SELECT participation_id FROM delegate WHERE delegation_id = ANY($2)) OR lower(c.address) IN (SELECT lower(unnest($3::text[]))))`,

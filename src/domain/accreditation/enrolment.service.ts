@@ -5,6 +5,7 @@ import { requireId } from "../../platform/graphql/input.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { DelegateFunction } from "../conference/delegations/delegate.entity.js";
 import { holdStructure, lockConference } from "../conference/lock-conference.js";
+import { keepAccessEnded } from "../conference/access/people-without-function.js";
 import { Participation } from "../conference/participation.entity.js";
 import type { AccessCodeService } from "../identity/access-code.service.js";
 import type { Viewer } from "../identity/viewer.policy.js";
@@ -81,6 +82,8 @@ export class EnrolmentService {
     if (viewer.apiToken) await requireNoIdForStaff(tx, valid);
     await requireRoomForDelegates(tx, id, valid.filter(({ member }) => !member).length);
     if (!roundTables) return planned.map((row) => new EnrolmentRow(row));
+    const returning = valid.flatMap(({ member, former }) => (!member && former ? former.participationId : []));
+    if (viewer.apiToken) await keepAccessEnded(tx, this.codes, returning);
     const added = await writeEnrolment(tx, id, valid).catch((error: unknown) => refuseRejected(error, planned, valid));
     const contactChanges = valid.flatMap((row) =>
       row.contact ? { participationId: (row.member ?? added.get(row)!).participationId, ...row.contact.after } : [],

@@ -30,7 +30,7 @@ export const accreditationModule: DomainModule = {
       new AccreditationMutations(
         new CredentialsService(transactions),
         new CredentialsOfficerService(transactions),
-        new DelegateService(transactions),
+        new DelegateService(transactions, codes),
         new EnrolmentService(transactions, codes),
       ),
       new DelegateListResolver(new DelegateListService(database)),

@@ -2,6 +2,7 @@ import type { EntityManager } from "typeorm";
 import { forEachKey, queryPrepared } from "../../platform/database/prepared-statements.js";
 import { invalidToken } from "../../platform/graphql/errors.js";
 import { uuidv4, uuidv7 } from "../../platform/kernel/ids.js";
+import { hasFunction } from "./functions.policy.js";
 import type { SessionEndReason } from "./session-end.enums.js";
 import type { Viewer } from "./viewer.policy.js";
 
@@ -50,9 +51,13 @@ export function toViewer(accountId: string, sessionId: string, row: AccountRow):
   return { accountId, sessionId, displayName: row.display_name, isAdmin: row.is_admin };
 }
 
-// An access code with which its person may sign in. `c` is the code, `a` the account.
-/** Joins `access_code c` and `account a`. */
-export const VALID_CODE = "c.revoked_at IS NULL AND c.expires_at > now() AND a.suspended_at IS NULL";
+/** The person of `account a` may sign in. An administrator takes part in no conference, and needs no function. */
+const HAS_ACCESS = `a.suspended_at IS NULL
+  AND (SELECT ${hasFunction("holder")} FROM participation holder WHERE holder.account_id = a.id) IS NOT FALSE`;
+/** `access_code c` works whenever its person has access. */
+export const CURRENT_CODE = "c.revoked_at IS NULL AND c.expires_at > now()";
+/** An access code with which its person may sign in. Joins `access_code c` and `account a`. */
+export const VALID_CODE = `${CURRENT_CODE} AND ${HAS_ACCESS}`;
 // Every query for sessions must use this condition.
 export const ACTIVE_SESSION = `s.ended_at IS NULL AND s.expires_at > now() AND ${VALID_CODE}`;
 export const SESSION =
@@ -155,6 +160,11 @@ export async function lockOwnAccount(tx: EntityManager, { accountId, sessionId }
   if (rows.length === 0) throw invalidToken();
 }
 
+export async function hasAccess(tx: EntityManager, accountId: string): Promise<boolean> {
+  const rows: unknown[] = await tx.query(`SELECT FROM account a WHERE a.id = $1 AND ${HAS_ACCESS}`, [accountId]);
+  return rows.length > 0;
+}
+
 export async function isValidCode(tx: EntityManager, codeHash: Buffer): Promise<boolean> {
   const rows: unknown[] = await tx.query(
     `SELECT 1 FROM access_code c JOIN account a ON a.id = c.account_id WHERE c.code_hash = $1 AND ${VALID_CODE}`,
@@ -207,7 +217,7 @@ export async function renewSession(
 export async function endReasonOf(tx: EntityManager, tokenHash: Buffer): Promise<SessionEndReason | null> {
   const [row]: { reason: SessionEndReason }[] = await tx.query(
     `SELECT CASE WHEN s.end_reason IN ('SIGNED_OUT', 'NEW_DEVICE') THEN s.end_reason
-       WHEN c.revoked_at IS NULL AND a.suspended_at IS NULL THEN CASE WHEN c.expires_at > now() THEN 'EXPIRED' ELSE 'CODE_EXPIRED' END
+       WHEN c.revoked_at IS NULL AND ${HAS_ACCESS} THEN CASE WHEN c.expires_at > now() THEN 'EXPIRED' ELSE 'CODE_EXPIRED' END
        WHEN EXISTS (SELECT FROM access_code c WHERE c.account_id = a.id AND ${VALID_CODE}) THEN 'CODE_REVOKED'
        ELSE 'ACCESS_ENDED' END AS reason
      FROM ${SESSION} JOIN refresh_token r ON r.session_id = s.id WHERE r.token_hash = $1 AND NOT (${ACTIVE_SESSION})`,

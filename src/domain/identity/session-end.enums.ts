@@ -18,7 +18,9 @@ registerEnumType(SessionEndReason, {
     CODE_REVOKED: {
       description: "Its access code, invitation or identity link was revoked. The person has another one.",
     },
-    ACCESS_ENDED: { description: "The person's access was revoked, and nothing replaces it." },
+    ACCESS_ENDED: {
+      description: "The person has no function left, or the access was revoked and nothing replaces it.",
+    },
     NEW_DEVICE: { description: "The secretariat has given the person's access to another device that asked to join." },
   },
 });

@@ -6,7 +6,7 @@ import type { Written } from "../../platform/database/written.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import type { Conference } from "../conference/conference.entity.js";
 import { AccessCode } from "./access-code.entity.js";
-import { VALID_CODE } from "./open-sessions.js";
+import { CURRENT_CODE, VALID_CODE } from "./open-sessions.js";
 
 export type HashedCode = Pick<AccessCode, "accountId" | "codeHash" | "expiresAt" | "createdBy">;
 
@@ -104,8 +104,8 @@ const MOVE_CODES = `
       WHEN c.expires_at < before + 32
         THEN greatest(c.expires_at + (after - before) * interval '24 hours', least(c.expires_at, now() + interval '14 days'))
       ELSE greatest(c.expires_at, after + 31) END AS expires_at
-    FROM days, participation p JOIN account a ON a.id = p.account_id JOIN access_code c ON c.account_id = a.id
-    WHERE p.conference_id = $1 AND ${VALID_CODE} AND c.expires_at >= $4
+    FROM days, participation p JOIN access_code c ON c.account_id = p.account_id
+    WHERE p.conference_id = $1 AND ${CURRENT_CODE} AND c.expires_at >= $4
       AND NOT EXISTS (SELECT FROM hall_screen WHERE participation_id = p.id)
   )
   UPDATE access_code c SET expires_at = m.expires_at FROM moved m WHERE c.id = m.id AND c.expires_at <> m.expires_at`;

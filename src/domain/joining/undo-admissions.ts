@@ -9,7 +9,7 @@ import { lockContacts } from "../conference/contacts/lock-contacts.js";
 import { forgetPeople } from "../personal-data/forget-people.js";
 import { refuseState } from "../refusals.js";
 import { withdrawDelegates } from "../round-table/attendance/withdraw-delegates.js";
-import { endAccess, endFunctions } from "../structure/end-access.js";
+import { revokeAccess, endFunctions } from "../structure/end-access.js";
 import { requireConferenceNotClosed, type StructureChange } from "../structure/structure-change.js";
 import { withdrawDelegations } from "../structure/delegations/withdraw-delegation.js";
 import { correctAttendance } from "./correct-attendance.js";
@@ -56,7 +56,7 @@ async function undo(
   const leave = (): Promise<void> => leaveDelegations(change, creating);
   const leaving = { participationId: In(created.map(({ id }) => id)), withdrawnAt: IsNull() };
   await (correctsAttendance ? correctAttendance(change, await tx.findBy(Delegate, leaving), leave) : leave());
-  await endAccess(change, people);
+  await revokeAccess(change, people);
   await releaseSecrets(
     tx,
     requests.map(({ secretHash }) => secretHash),

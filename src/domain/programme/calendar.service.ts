@@ -10,6 +10,7 @@ import { Conference } from "../conference/conference.entity.js";
 import { REPRESENTATIVES } from "../conference/delegations/delegation.policy.js";
 import { Participation } from "../conference/participation.entity.js";
 import { SignInSession } from "../identity/sign-in-session.entity.js";
+import { VALID_CODE } from "../identity/open-sessions.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { admissionsOf } from "../round-table/admission.policy.js";
 import { type CalendarEntry, calendarFile } from "./calendar-file.js";
@@ -51,7 +52,7 @@ export class CalendarService {
     return this.transactions.read(async (tx) => {
       const [feed]: { account_id: string; locale: Locale }[] = await tx.query(
         `SELECT f.account_id, f.locale FROM calendar_feed f JOIN access_code c ON c.id = f.access_code_id
-         WHERE f.secret_hash = $1 AND c.revoked_at IS NULL AND c.expires_at > now()`,
+         JOIN account a ON a.id = c.account_id WHERE f.secret_hash = $1 AND ${VALID_CODE}`,
         [this.hash(secret)],
       );
       return feed ? fileFor(tx, feed.account_id, feed.locale) : null;

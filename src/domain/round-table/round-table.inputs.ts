@@ -88,11 +88,4 @@ export class EndAppointmentInput {
 export class WithdrawDelegateInput {
   @Field(() => ID, { description: "The delegate." })
   delegateId!: string;
-
-  @Field(() => Boolean, {
-    nullable: true,
-    description:
-      "True: also ends the person's access codes, invitations, identity link and sign-ins, even if the person has left already. For staff, and for people who are in another delegation now, the mutation then changes nothing and returns `NotEntitled`.",
-  })
-  endAccess?: boolean | null;
 }

@@ -208,13 +208,13 @@ export class RoundTableMutations {
 
   @mutation(
     WithdrawDelegate,
-    "Removes a person from a delegation, even while a ballot is open. The person's subscriptions to the delegation's round tables end with this event. If the person is the head, the delegation has no head until another delegate becomes its head. Only the secretariat may do this.",
+    "Removes a person from a delegation, even while a ballot is open. The person's subscriptions to the delegation's round tables end with this event, and so does the lead of a region or a drafting group. Without another function, the person cannot sign in until the secretariat gives one back. If the person is the head, the delegation has no head until another delegate becomes its head. Only the secretariat may do this.",
   )
   async withdrawDelegate(
-    @input(WithdrawDelegateInput) { delegateId, endAccess }: WithdrawDelegateInput,
+    @input(WithdrawDelegateInput) { delegateId }: WithdrawDelegateInput,
     @currentViewer viewer: Viewer,
   ) {
-    const delegate = await this.appointments.withdrawDelegate(viewer, delegateId, endAccess === true);
+    const delegate = await this.appointments.withdrawDelegate(viewer, delegateId);
     return WithdrawDelegate.success({ delegate });
   }
 }

@@ -28,7 +28,7 @@ export async function endFunctions(change: StructureChange, people: readonly Par
 }
 
 /** Revokes the access codes of these people, and with them their sign-ins, identity links, links in mails and calendars. */
-export async function endAccess(
+export async function revokeAccess(
   { tx, conference, consequences, codes }: StructureChange,
   people: readonly Participation[],
 ): Promise<void> {

@@ -12,6 +12,7 @@ import { delegationById } from "../conference/delegations/delegation.loaders.js"
 import { OPTIONAL_CONFERENCE, ownConferenceIds } from "../conference/own-conference-ids.js";
 import { Participation } from "../conference/participation.entity.js";
 import { Region } from "../conference/regions/region.entity.js";
+import { isOnStaff } from "../identity/functions.policy.js";
 import { admissionOf, viewerRoleIn } from "../round-table/admission.policy.js";
 import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
@@ -24,8 +25,7 @@ const delegationsOfRegion = rowsBy(Delegation, "regionId", { where: "withdrawn_a
 const staffOf = rowsBy(Participation, "conferenceId", {
   where: `api_token_id IS NULL AND NOT EXISTS (SELECT FROM hall_screen WHERE participation_id = participation.id)
     AND NOT EXISTS (SELECT FROM personal_data_record WHERE subject_id = participation.id AND kind = 'PERSON_ANONYMISED')
-    AND (is_secretariat OR is_credentials_officer OR EXISTS (SELECT FROM translator WHERE participation_id = participation.id)
-      OR EXISTS (SELECT FROM appointment WHERE participation_id = participation.id AND ended_at IS NULL))`,
+    AND ${isOnStaff("participation")}`,
   orderBy: "id",
 });
 

@@ -78,6 +78,6 @@ registerEnumType(RecipientStatus, {
     ACCESS_ENDED: {
       description: "The person's codes were revoked or replaced, or the invitation has expired. No link works.",
     },
-    LEFT: { description: "The person has left the delegation and has no other function." },
+    LEFT: { description: "The person has no function left." },
   },
 });

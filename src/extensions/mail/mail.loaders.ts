@@ -1,13 +1,10 @@
 import type { Reader } from "../../platform/database/database.js";
 import { orderByKey } from "../../platform/graphql/context.js";
+import { hasFunction } from "../../domain/identity/functions.policy.js";
 import { VALID_CODE } from "../../domain/identity/open-sessions.js";
 import { RecipientStatus } from "./mail.enums.js";
 import type { MailPause, MailRecipient, RecipientCount } from "./mail.types.js";
 
-const HAS_LEFT = `a.suspended_at IS NOT NULL OR NOT p.is_secretariat AND NOT p.is_credentials_officer
-  AND (SELECT bool_and(withdrawn_at IS NOT NULL) FROM delegate WHERE participation_id = p.id)
-  AND NOT EXISTS (SELECT FROM translator WHERE participation_id = p.id)
-  AND NOT EXISTS (SELECT FROM appointment WHERE participation_id = p.id AND ended_at IS NULL)`;
 /** An invitation to everybody must not give access back to somebody from whom the secretariat has taken it. */
 const HAS_ONLY_REVOKED_CODES = `(SELECT bool_or(revoked_at IS NOT NULL) AND NOT bool_or(revoked_at IS NULL AND expires_at > now())
   FROM access_code WHERE account_id = p.account_id AND issuer IS NULL AND NOT is_for_mail)`;
@@ -19,7 +16,7 @@ const HAS_ONLY_REVOKED_CODES = `(SELECT bool_or(revoked_at IS NOT NULL) AND NOT 
 export const RECIPIENTS = `(
   SELECT p.id, p.conference_id, p.account_id, p.display_name, k.address, k.language,
     m.kind, m.last_attempt_at, m.next_attempt_at, m.failure, m.reply,
-    CASE WHEN ${HAS_LEFT} THEN 'LEFT'
+    CASE WHEN NOT ${hasFunction("p")} THEN 'LEFT'
       WHEN k.address IS NULL THEN 'NO_ADDRESS'
       WHEN c.id IS NULL THEN CASE WHEN ${HAS_ONLY_REVOKED_CODES} THEN 'ACCESS_ENDED' ELSE 'NOT_INVITED' END
       WHEN NOT (${VALID_CODE}) THEN 'ACCESS_ENDED'

@@ -20,6 +20,7 @@ import { mayManage } from "../conference.policy.js";
 import { holdStructure } from "../lock-conference.js";
 import { Participation } from "../participation.entity.js";
 import { requireNotAnonymised } from "../require-not-anonymised.js";
+import { peopleWithoutFunction } from "./people-without-function.js";
 
 const DAY = 86_400_000;
 const DEFAULT_DAYS = 14;
@@ -42,18 +43,20 @@ export class ConferenceAccessCodeService {
 
   /** Issues an additional code. The participant's existing codes remain valid. */
   async issue(viewer: Viewer, participationId: string, expiresAt?: Date | null): Promise<IssuedCode> {
-    return this.forOwner(viewer, participationId, AccessCodeIssuedEvent, (tx, accountId) =>
-      this.codes.issue(tx, accountId, expiryOrDefault(expiresAt), viewer.accountId),
-    );
+    return this.forOwner(viewer, participationId, AccessCodeIssuedEvent, async (tx, { id, accountId }) => {
+      await requireFunctions(tx, "participationId", [id]);
+      return this.codes.issue(tx, accountId, expiryOrDefault(expiresAt), viewer.accountId);
+    });
   }
 
   /**
    * Replaces all codes of a participant with a new one, for example after a badge was lost, and ends their sign-ins.
    */
   async reissue(viewer: Viewer, participationId: string, expiresAt?: Date | null): Promise<IssuedCode> {
-    return this.forOwner(viewer, participationId, AccessCodesReissuedEvent, (tx, accountId) =>
-      this.codes.replace(tx, accountId, expiryOrDefault(expiresAt), viewer),
-    );
+    return this.forOwner(viewer, participationId, AccessCodesReissuedEvent, async (tx, { id, accountId }) => {
+      await requireFunctions(tx, "participationId", [id]);
+      return this.codes.replace(tx, accountId, expiryOrDefault(expiresAt), viewer);
+    });
   }
 
   /**
@@ -71,6 +74,7 @@ export class ConferenceAccessCodeService {
     return this.transactions.run(viewer, async (tx) => {
       const issued: BadgeCode[] = [];
       const owners = await lockOwners(tx, viewer, ids);
+      await requireFunctions(tx, field, ids);
       // The viewer's own code comes first, or the others would count as issued before it was replaced.
       const rank = ({ accountId }: Participation): number => (accountId === viewer.accountId ? 0 : 1);
       for (const participation of owners.toSorted((one, other) => rank(one) - rank(other))) {
@@ -89,7 +93,7 @@ export class ConferenceAccessCodeService {
 
   /** Revokes all codes of a participant and ends the sign-ins made with them. Returns the number of revoked codes. */
   async revokeAll(viewer: Viewer, participationId: string): Promise<number> {
-    return this.forOwner(viewer, participationId, AccessCodesRevokedEvent, (tx, accountId) =>
+    return this.forOwner(viewer, participationId, AccessCodesRevokedEvent, (tx, { accountId }) =>
       this.codes.revokeAll(tx, [accountId]).then((codes) => codes.length),
     );
   }
@@ -98,12 +102,12 @@ export class ConferenceAccessCodeService {
     viewer: Viewer,
     participationId: string,
     kind: EventClass<AccountPayload>,
-    work: (tx: Transaction, accountId: string) => Promise<T>,
+    work: (tx: Transaction, owner: Participation) => Promise<T>,
   ): Promise<T> {
     const id = requireId(participationId);
     return this.transactions.run(viewer, async (tx) => {
       const [owner] = await lockOwners(tx, viewer, [id]);
-      const value = await work(tx, owner!.accountId);
+      const value = await work(tx, owner!);
       tx.publish(kind, owner!.conferenceId, { accountId: owner!.accountId });
       return value;
     });
@@ -133,6 +137,14 @@ export async function lockOwners(tx: EntityManager, viewer: Viewer, ids: readonl
   await requireNotAnonymised(tx, ids);
   const byId = new Map(owners.map((owner) => [owner.id, owner]));
   return ids.map((id) => byId.get(id)!);
+}
+
+/** The code of a person without a function would not work. */
+async function requireFunctions(tx: EntityManager, field: string, ids: readonly string[]): Promise<void> {
+  const people = await peopleWithoutFunction(tx, ids);
+  if (!people[0]) return;
+  const message = `${people[0].displayName} has no function left, and so no access. Add the person to a delegation or the staff first.`;
+  refuseInput("VALUE_UNKNOWN", field, message, people);
 }
 
 /** Throws `InvalidInput` if the time has passed or is too far away. */

@@ -1,4 +1,4 @@
-import { type EntityManager, IsNull } from "typeorm";
+import { type EntityManager, In, IsNull } from "typeorm";
 import type { Transaction, Transactions } from "../../../event-log/transactions.js";
 import { requireId } from "../../../platform/graphql/input.js";
 import { NotFound } from "../../../platform/graphql/domain-errors.js";
@@ -14,7 +14,6 @@ import { refuseState, refuseViewer, requireRoom } from "../../refusals.js";
 import { Appointment, AppointmentRole } from "./appointment.entity.js";
 import { isChairOf, presidingOfficerOf, reassignChair } from "./chair.service.js";
 import { lockRoundTable, lockRoundTablesOf, lockRow, requireNoOpenBallot, type RoundTableAccess } from "../access.js";
-import { endDelegateAccess } from "../end-delegate-access.js";
 import { requirePerson, revokeHallScreens } from "../hall-screens/hall-screen.service.js";
 import { type RoundTable, RoundTableState } from "../round-table.entity.js";
 import { AdmissionEndedEvent, AdmissionGrantedEvent } from "../round-table.events.js";
@@ -68,7 +67,7 @@ export class AppointmentService {
   }
 
   /** Removes a person from a delegation, checks the person out everywhere and ends the person's subscriptions. */
-  async withdrawDelegate(viewer: Viewer, delegateId: string, endsAccess = false): Promise<Delegate> {
+  async withdrawDelegate(viewer: Viewer, delegateId: string): Promise<Delegate> {
     const id = requireId(delegateId);
     return this.transactions.run(viewer, async (tx) => {
       const seen = await tx.findOneBy(Delegate, { id });
@@ -78,9 +77,16 @@ export class AppointmentService {
       if (!actor.isSecretariat)
         refuseViewer("SECRETARIAT_ONLY", "Only the secretariat can remove people from delegations.");
       await holdStructure(tx, seen.conferenceId);
-      await lockRoundTablesOf(tx, seen.delegationId);
+      const seats = await lockRoundTablesOf(tx, seen.delegationId);
+      const roundTableIds = seats.map(({ roundTableId }) => roundTableId);
+      for (const appointment of await appointmentsAsDelegates(tx, roundTableIds, [id]))
+        await endAppointment(
+          tx,
+          this.codes,
+          await lockRoundTable(tx, viewer, appointment.roundTableId, "write"),
+          appointment,
+        );
       await withdrawDelegates(tx, [id]);
-      if (endsAccess) await endDelegateAccess(tx, this.codes, seen.participationId);
       return tx.findOneByOrFail(Delegate, { id });
     });
   }
@@ -140,6 +146,29 @@ export async function endAppointment(
   const { roundTableId, participationId } = appointment;
   const { accountId } = await tx.findOneByOrFail(Participation, { id: participationId });
   tx.publish(AdmissionEndedEvent, roundTableId, { participationId }, { revokes: [accountId] });
+}
+
+/**
+ * Returns the appointments at these round tables that end when one of these delegates loses the seat there: the lead of a region
+ * that has met in a split, and the chair of a drafting group, unless also an officer of the round table that formed it.
+ */
+export async function appointmentsAsDelegates(
+  tx: EntityManager,
+  roundTableIds: readonly string[],
+  delegateIds: readonly string[],
+): Promise<Appointment[]> {
+  const rows: { id: string }[] = await tx.query(
+    `SELECT a.id FROM appointment a JOIN delegate d USING (participation_id)
+     LEFT JOIN drafting_group g ON g.round_table_id = a.round_table_id LEFT JOIN recommendation r ON r.id = g.origin_id
+     WHERE a.round_table_id = ANY($1) AND a.ended_at IS NULL AND d.id = ANY($2) AND d.withdrawn_at IS NULL
+       AND CASE WHEN r.id IS NULL
+         THEN a.role = 'VICE_CHAIR' AND EXISTS (SELECT FROM agenda_item WHERE round_table_id = a.round_table_id AND plenary_item_id IS NOT NULL)
+         ELSE NOT EXISTS (SELECT FROM appointment WHERE round_table_id = r.round_table_id AND participation_id = a.participation_id AND ended_at IS NULL) END`,
+    [roundTableIds, delegateIds],
+  );
+  return rows.length === 0
+    ? []
+    : tx.find(Appointment, { where: { id: In(rows.map(({ id }) => id)) }, order: { id: "ASC" } });
 }
 
 async function requireNoFacilitator(tx: EntityManager, roundTableId: string): Promise<void> {

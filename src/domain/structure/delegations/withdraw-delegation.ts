@@ -5,10 +5,11 @@ import { DELEGATION_CONTENT, MEMBERSHIP_CONTENT } from "../../conference/delegat
 import { CHAIR_POSITION, Delegation } from "../../conference/delegations/delegation.entity.js";
 import { reorderDelegations } from "../../conference/delegations/insert-delegations.js";
 import { Participation } from "../../conference/participation.entity.js";
+import { hasFunction } from "../../identity/functions.policy.js";
 import { withdrawDelegates } from "../../round-table/attendance/withdraw-delegates.js";
 import { beginAndEndSeats } from "../round-tables/change-seats.js";
 import type { WithdrawDelegationInput } from "./delegations.inputs.js";
-import { endAccess, endFunctions } from "../end-access.js";
+import { revokeAccess, endFunctions } from "../end-access.js";
 import { endWithDelegations } from "../round-tables/end-with-seats.js";
 import { keepRegions } from "./keep-regions.js";
 import {
@@ -57,7 +58,7 @@ export async function withdrawDelegations(change: StructureChange, delegations: 
     tx,
     delegates.map(({ id }) => id),
   );
-  await endAccess(change, people);
+  await revokeAccess(change, people);
   await endWithDelegations(tx, ids);
   const hadPeople = new Set(delegates.map(({ delegationId }) => delegationId));
   for (const delegation of delegations) if (!hadPeople.has(delegation.id)) await removeIfUnused(tx, delegation);
@@ -69,10 +70,7 @@ export async function withdrawDelegations(change: StructureChange, delegations: 
 async function peopleOf(tx: EntityManager, delegationIds: readonly string[]): Promise<Participation[]> {
   const rows: { id: string }[] = await tx.query(
     `SELECT p.id FROM delegate d JOIN participation p ON p.id = d.participation_id
-     WHERE d.delegation_id = ANY($1) AND NOT p.is_secretariat AND (d.withdrawn_at IS NULL OR NOT p.is_credentials_officer
-       AND NOT EXISTS (SELECT FROM delegate WHERE participation_id = p.id AND withdrawn_at IS NULL)
-       AND NOT EXISTS (SELECT FROM translator WHERE participation_id = p.id)
-       AND NOT EXISTS (SELECT FROM appointment WHERE participation_id = p.id AND ended_at IS NULL))`,
+     WHERE d.delegation_id = ANY($1) AND NOT p.is_secretariat AND (d.withdrawn_at IS NULL OR NOT ${hasFunction("p")})`,
     [delegationIds],
   );
   return tx.find(Participation, { where: { id: In(rows.map(({ id }) => id)) }, order: { id: "ASC" } });

@@ -1,11 +1,11 @@
 import { In } from "typeorm";
 import { joinKey } from "../../../platform/graphql/context.js";
+import { Delegate } from "../../conference/delegations/delegate.entity.js";
 import type { Delegation } from "../../conference/delegations/delegation.entity.js";
 import { QUOTAS } from "../../quotas.rules.js";
 import { requireRoom } from "../../refusals.js";
 import { lockRoundTable } from "../../round-table/access.js";
-import { Appointment } from "../../round-table/chair/appointment.entity.js";
-import { endAppointment } from "../../round-table/chair/appointment.service.js";
+import { appointmentsAsDelegates, endAppointment } from "../../round-table/chair/appointment.service.js";
 import { newSeat } from "../../round-table/insert-round-tables.js";
 import { quorumStatusesOf } from "../../round-table/quorum-status.js";
 import { insertPresenceRecords, type NewPresenceRecord } from "../../round-table/attendance/record-presence.js";
@@ -84,29 +84,21 @@ async function planSeats({ tx, groups }: StructureChange, begin: readonly SeatRe
   };
 }
 
-/**
- * A delegate chairs a drafting group as one of its members, unless also an officer of the round table that formed it. The
- * same holds for the lead of a region that has met in a split.
- */
 async function endDelegateChairs(change: StructureChange, ending: readonly SeatRequest[]): Promise<void> {
-  const { tx, viewer, groups, codes, consequences } = change;
+  const { tx, viewer, codes, consequences } = change;
   for (const [roundTableId, own] of Map.groupBy(ending, (request) => request.roundTableId)) {
-    const parentId = groups.find(({ id }) => id === roundTableId)?.parentId ?? null;
-    const rows: { id: string }[] = await tx.query(
-      `SELECT a.id FROM appointment a JOIN delegate d USING (participation_id)
-       WHERE a.round_table_id = $1 AND a.ended_at IS NULL AND d.delegation_id = ANY($2) AND d.withdrawn_at IS NULL
-         AND CASE WHEN $3::uuid IS NULL
-           THEN a.role = 'VICE_CHAIR' AND EXISTS (SELECT FROM agenda_item WHERE round_table_id = $1 AND plenary_item_id IS NOT NULL)
-           ELSE NOT EXISTS (SELECT FROM appointment WHERE round_table_id = $3 AND participation_id = a.participation_id AND ended_at IS NULL) END`,
-      [roundTableId, own.map(({ delegation }) => delegation.id), parentId],
+    const delegates = await tx.findBy(Delegate, { delegationId: In(own.map(({ delegation }) => delegation.id)) });
+    const appointments = await appointmentsAsDelegates(
+      tx,
+      [roundTableId],
+      delegates.map(({ id }) => id),
     );
-    for (const { id } of rows) {
+    for (const appointment of appointments) {
       const access = await lockRoundTable(tx, viewer, roundTableId, "write");
-      const appointment = await tx.findOneByOrFail(Appointment, { id });
       await requireTokenRemovesNoStaff(change, [appointment.participationId]);
       await endAppointment(tx, codes, access, appointment);
     }
-    consequences.endedAppointmentCount += rows.length;
+    consequences.endedAppointmentCount += appointments.length;
   }
 }
 

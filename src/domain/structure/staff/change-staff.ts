@@ -18,7 +18,7 @@ import { HallScreen } from "../../round-table/hall-screens/hall-screen.entity.js
 import { revokeHallScreens } from "../../round-table/hall-screens/hall-screen.service.js";
 import { AdmissionEndedEvent, AdmissionGrantedEvent } from "../../round-table/round-table.events.js";
 import { assignTranslator } from "../../translation-desk/translators.js";
-import { endAccess, endFunctions } from "../end-access.js";
+import { revokeAccess, endFunctions } from "../end-access.js";
 import { notifySecondPeople } from "./notify-second-people.js";
 import { requireLength, requireLine } from "../require-values.js";
 import type { AddStaffInput, ChangeStaffInput, RemoveStaffInput } from "./staff.inputs.js";
@@ -86,8 +86,7 @@ export async function removeStaff(change: StructureChange, input: RemoveStaffInp
   if (person.isSecretariat) await setSecretariat(change, person, false);
   const hadFunction = (await endFunctions(change, [person])) || person.isSecretariat;
   if (!(await tx.existsBy(Delegate, { participationId: person.id, withdrawnAt: IsNull() }))) {
-    await endAccess(change, [person]);
-    // Otherwise the next invitation to everybody without access would let the person in again.
+    await revokeAccess(change, [person]);
     if (await tx.existsBy(Contact, { participationId: person.id }))
       await storeContacts(tx, change.codes, person.conferenceId, [{ participationId: person.id, address: null }]);
   }

@@ -22,6 +22,13 @@ type Names = NonNullable<SecretariatBadgeNamesQuery["conference"]>;
 const mayReport = ({ delegate }: Participant): boolean =>
   delegate?.function === "HEAD" || delegate?.function === "ALTERNATE";
 
+const hasFunction = (person: Participant): boolean =>
+  Boolean(person.delegate) ||
+  person.isSecretariat ||
+  person.isCredentialsOfficer ||
+  Boolean(person.appointments?.length) ||
+  Boolean(person.translatedRoundTableIds?.length);
+
 /** People are sorted by delegation or role, then by name. */
 const placeOf = ({ person, lines }: { readonly person: Participant; readonly lines: readonly string[] }): string =>
   `${lines[0] ?? ""} ${person.displayName}`;
@@ -167,7 +174,7 @@ function Introduction({ conference, onEnded }: { readonly conference: Names; rea
   );
 }
 
-/** Loads all people with the lines on their badges, in the order of the list. */
+/** Loads all people who can get access, with the lines on their badges, in the order of the list. */
 export function useDescribedPeople(conferenceId: string) {
   const { participants, ...loading } = useParticipants(conferenceId);
   const [{ data, error }, refetch] = useQuery({
@@ -180,6 +187,7 @@ export function useDescribedPeople(conferenceId: string) {
     () =>
       participants && names
         ? participants
+            .filter(hasFunction)
             .map((person) => ({
               person,
               lines: linesBelow(person.displayName, badgeLines(person, names, { language: language(), say: t })),

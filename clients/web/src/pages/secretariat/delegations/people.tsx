@@ -14,7 +14,7 @@ import { useDraft } from "../../../parts/forms/use-draft.js";
 import { t } from "../../../messages/messages.js";
 import type { Delegation } from "../parts/types.js";
 import { Problem } from "../../../parts/problem.js";
-import { UndoWithdrawal, type Withdrawal } from "./undo-withdrawal.js";
+import { UndoWithdrawal } from "./undo-withdrawal.js";
 
 interface PeopleProps {
   readonly delegation: Delegation;
@@ -27,8 +27,7 @@ export function People({ delegation, isSecretariat, onChanged }: PeopleProps) {
   const withdraw = useAction(SecretariatWithdrawDelegateDocument);
   const change = useAction(SecretariatChangeDelegateFunctionDocument);
   const handOver = useAction(SecretariatHandOverHeadDocument);
-  const [endAccess, setEndAccess] = useState(false);
-  const [withdrawn, setWithdrawn] = useState<Withdrawal | null>(null);
+  const [withdrawn, setWithdrawn] = useState<Delegation["delegates"][number] | null>(null);
   const members = delegation.delegates.filter((one) => one.withdrawnAt === null);
   const hasHead = members.some((one) => one.function === "HEAD");
   const problem = withdraw.problem ?? change.problem ?? handOver.problem;
@@ -39,8 +38,7 @@ export function People({ delegation, isSecretariat, onChanged }: PeopleProps) {
   };
   const takeOut = async (delegateId: string): Promise<void> => {
     const member = members.find(({ id }) => id === delegateId)!;
-    if ((await withdraw.run({ input: { delegateId, endAccess } }))?.kind === "done")
-      setWithdrawn({ member, endAccess });
+    if ((await withdraw.run({ input: { delegateId } }))?.kind === "done") setWithdrawn(member);
     onChanged();
   };
   return (
@@ -87,14 +85,8 @@ export function People({ delegation, isSecretariat, onChanged }: PeopleProps) {
           </li>
         ))}
       </ul>
-      {isSecretariat && members.length > 0 && (
-        <label className="tick">
-          <input type="checkbox" checked={endAccess} onChange={({ target }) => setEndAccess(target.checked)} />
-          {t("people.endAccess")}
-        </label>
-      )}
       {withdrawn && (
-        <UndoWithdrawal key={withdrawn.member.id} {...withdrawn} delegationId={delegation.id} onChanged={onChanged} />
+        <UndoWithdrawal key={withdrawn.id} member={withdrawn} delegationId={delegation.id} onChanged={onChanged} />
       )}
       <Problem message={problem} />
       {isSecretariat && <AddMember delegation={delegation} hasHead={hasHead} onChanged={onChanged} />}

@@ -5,18 +5,14 @@ import { useAction } from "../../../parts/forms/action.js";
 import { Problem } from "../../../parts/problem.js";
 import type { Delegation } from "../parts/types.js";
 
-export interface Withdrawal {
+interface UndoWithdrawalProps {
   readonly member: Delegation["delegates"][number];
-  readonly endAccess: boolean;
-}
-
-interface UndoWithdrawalProps extends Withdrawal {
   readonly delegationId: string;
   readonly onChanged: () => void;
 }
 
-/** Puts the same person back with the same function. Their badge works again, unless their access was ended. */
-export function UndoWithdrawal({ member, endAccess, delegationId, onChanged }: UndoWithdrawalProps) {
+/** Puts the same person back with the same function. Their badge works again. */
+export function UndoWithdrawal({ member, delegationId, onChanged }: UndoWithdrawalProps) {
   const add = useAction(SecretariatAddDelegateDocument);
   const [isBack, setBack] = useState(false);
   const { id: participationId, displayName: name } = member.participation;
@@ -25,11 +21,10 @@ export function UndoWithdrawal({ member, endAccess, delegationId, onChanged }: U
     if ((await add.run({ input }))?.kind === "done") setBack(true);
     onChanged();
   };
-  const done = endAccess ? "people.backWithoutAccess" : "people.back";
   return (
     <>
       <p className="row-of-buttons" role="status">
-        <span>{t(isBack ? done : "people.takenOut", { name })}</span>
+        <span>{t(isBack ? "people.back" : "people.takenOut", { name })}</span>
         {!isBack && (
           <button type="button" className="button is-small" disabled={add.isBusy} onClick={() => void undo()}>
             {t("page.undo")}
