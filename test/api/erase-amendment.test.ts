@@ -57,8 +57,7 @@ it("finds and erases a withdrawn amendment to a text that had a ballot", async (
   const words = await paragraphTextsOf(zambia, text.id);
   const id = await replaceWords(kenya, text.id, "a report", "a report by Quillfeather");
   await send(kenya, "withdrawAmendment", { amendmentId: id });
-  expect(await erasable('text: "Quillfeather"')).toEqual([]);
-  expect(await erasable('text: "Quillfeather", withAmendments: true')).toEqual([{ textId: id, kind: "AMENDMENT" }]);
+  expect(await erasable('text: "Quillfeather"')).toEqual([{ textId: id, kind: "AMENDMENT" }]);
   expect(await kenya.mutate("eraseText", { textId: id })).toMatchObject({ __typename: "NotEntitled" });
 
   const watch = await followRoundTable(zambia, africa.id, "... on AmendmentErasedEvent { amendment { text } }");
@@ -68,7 +67,7 @@ it("finds and erases a withdrawn amendment to a text that had a ballot", async (
   expect(JSON.stringify(watch.messages)).toContain('{"text":"[erased]"}');
   expect(await amendmentOf(zambia, id, "pieces { op text }")).toEqual({ pieces: [{ op: "INSERT", text: "[erased]" }] });
   expect(await rowsWith("Quillfeather")).toBe(0);
-  expect(await erasable("withAmendments: true")).not.toContainEqual(expect.objectContaining({ kind: "AMENDMENT" }));
+  expect(await erasable("text: null")).not.toContainEqual(expect.objectContaining({ kind: "AMENDMENT" }));
   expect(await paragraphTextsOf(zambia, text.id)).toEqual(words);
 });
 

@@ -282,7 +282,7 @@ describe("erasure", () => {
     if (which === "declined")
       await expectSuccess(room.chair.mutate("declineProposal", { proposalId: id, reason: "Dupont" }));
     const amendmentId = ["waiting", "declined"].includes(which) ? null : await word(id, wording);
-    const query = `{ conference(id: "${room.conference.id}") { erasableTexts(text: "Dupont", withAmendments: true) { textId } } }`;
+    const query = `{ conference(id: "${room.conference.id}") { erasableTexts(text: "Dupont") { textId } } }`;
     expect((await room.secretariat.send(query)).data.conference.erasableTexts).toContainEqual({ textId: id });
     const textId = { amendment: amendmentId, text: recommendationId }[which] ?? id;
     await expectSuccess(room.secretariat.mutate("eraseText", { textId }));

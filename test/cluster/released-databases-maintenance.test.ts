@@ -31,9 +31,7 @@ describe.each(RELEASES)("the database of release %s", (version) => {
     const [{ id }]: any[] = await query(database.url, sql);
     const { out: accessCode } = await runCommand(release, "admin", ["issue-code", "--participation", id]);
     const secretariat = new Client(server.url, await new Client(server.url).accessToken(accessCode.trim()));
-    const { data } = await secretariat.send(
-      "{ conferences { nodes { erasableTexts(withAmendments: true) { textId kind } } } }",
-    );
+    const { data } = await secretariat.send("{ conferences { nodes { erasableTexts { textId kind } } } }");
     const records = await secretariat.send(
       "{ conferences { nodes { roundTables { summaryRecord { sections { sentences { text } } } } } } }",
     );

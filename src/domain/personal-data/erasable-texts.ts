@@ -54,9 +54,8 @@ export function findErasableTexts(
   conferenceId: string,
   tsquery: string | null,
   authorId: string | null,
-  withAmendments: boolean,
 ): Promise<ErasableText[]> {
-  return tx.query(FIND, [conferenceId, tsquery, authorId, withAmendments]);
+  return tx.query(FIND, [conferenceId, tsquery, authorId]);
 }
 
 // The expressions of `search_vector` are those of the indexes of the search. Without words, PostgreSQL drops these conditions.
@@ -115,7 +114,7 @@ const IS_OUTSIDE_RECORD = `a.state NOT IN ('ADOPTED', 'ACCEPTED_BY_SPONSORS')
 const AMENDMENTS = `
   SELECT a.id, 'AMENDMENT', a.round_table_id, a.proposed_at, CASE WHEN r.removed_at IS NULL THEN coalesce(a.amended_text, a.text) END
   FROM amendment a JOIN recommendation r ON r.id = a.recommendation_id
-  WHERE $4 AND r.${HERE} AND ($3::uuid IS NULL OR a.submitted_by_id = $3 AND NOT a.is_entered_by_staff)
+  WHERE r.${HERE} AND ($3::uuid IS NULL OR a.submitted_by_id = $3 AND NOT a.is_entered_by_staff)
     AND a.text IS NOT NULL AND ${IS_OUTSIDE_RECORD}
     AND NOT EXISTS (SELECT FROM personal_data_record WHERE subject_id = r.id)
     AND ${found(
@@ -128,7 +127,7 @@ const AMENDMENTS = `
 const PROPOSALS = `
   SELECT o.id, 'AMENDMENT', o.round_table_id, o.proposed_at, CASE WHEN r.removed_at IS NULL THEN o.text END
   FROM proposal o JOIN recommendation r ON r.id = o.recommendation_id LEFT JOIN amendment a ON a.id = o.amendment_id
-  WHERE $4 AND r.${HERE} AND ($3::uuid IS NULL OR o.submitted_by_id = $3) AND (a.id IS NULL OR ${IS_OUTSIDE_RECORD})
+  WHERE r.${HERE} AND ($3::uuid IS NULL OR o.submitted_by_id = $3) AND (a.id IS NULL OR ${IS_OUTSIDE_RECORD})
     AND NOT EXISTS (SELECT FROM personal_data_record WHERE subject_id = r.id)
     AND ($2::tsquery IS NULL OR search_vector(concat_ws(' ', o.text, o.reason), o.locale) @@ $2)`;
 

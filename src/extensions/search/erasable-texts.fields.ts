@@ -29,11 +29,6 @@ export class ErasableTextsResolver {
         "Only those that this participant has written, without questions that have no name and drafts typed for a delegation.",
     })
     authorId: string | null,
-    @Arg("withAmendments", () => Boolean, {
-      defaultValue: false,
-      description: "Whether to add the amendments that can be erased by themselves.",
-    })
-    withAmendments: boolean,
     @Ctx() context: Context,
   ): Promise<ErasableText[]> {
     const search = text == null ? null : requireSearch(text);
@@ -42,7 +37,7 @@ export class ErasableTextsResolver {
       const terms = search === null ? null : await termsOf(tx, readSearch(search));
       if (terms?.length === 0) return [];
       const tsquery = terms?.map(({ query }) => query).join(" & ") ?? null;
-      return findErasableTexts(tx, id, tsquery, authorId ?? null, withAmendments);
+      return findErasableTexts(tx, id, tsquery, authorId ?? null);
     });
   }
 }
