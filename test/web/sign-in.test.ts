@@ -1,4 +1,5 @@
 // Covers: domain/identity/ api/ pages/lobby/ pages/sign-in/
+import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { buildConference } from "../support/conference.js";
 import {
@@ -36,6 +37,40 @@ describeInBrowser("the sign-in page and the lobby", () => {
     await page.getByText("Regional round table: Americas").waitFor();
     expect(page.url()).toBe(`${environment.origin}/en`);
     await expectCount(page.getByRole("listitem").filter({ hasText: "Africa" }), 0);
+    await context.close();
+  });
+
+  it("says that a wrong link did not work, and keeps the sign-in", async () => {
+    const { page, context } = await environment.visit("demo-delegate-zm", "", { width: 360 });
+    const table = page.getByText("Regional round table: Africa");
+    const failed = ["This link did not work", "Go on as before"];
+    for (const [link, words, back] of [
+      ["/en#code=demo-nobody", ...failed],
+      ["/en#code=", ...failed],
+      [`/en/hall/${randomUUID()}#code=demo-nobody`, ...failed],
+      ["/?state=old&code=old", ...failed],
+      ["/en#invitation=unknown", "This invitation does not work", "Home"],
+      ["/en/join/QQQQQQ", "This joining code does not work", "I have an access code"],
+    ]) {
+      await table.waitFor();
+      await page.goto(`${environment.origin}${link}`);
+      await page.locator("h1, [role=alert]").filter({ hasText: words }).first().waitFor();
+      await expectAccessible(page, link);
+      await page.locator("main").getByText(back, { exact: true }).click();
+    }
+    await table.waitFor();
+    await context.close();
+  });
+
+  it("keeps the sign-in while a link gets no answer, and tries it again", async () => {
+    const { page, context } = await environment.visit("demo-delegate-zm", "");
+    await page.getByText("Regional round table: Africa").waitFor();
+    await page.route("**/graphql", (route) => route.abort());
+    await page.goto(`${environment.origin}/en#code=demo-delegate-ca`);
+    await page.getByText("You are still signed in.").waitFor();
+    await page.unrouteAll();
+    await page.getByRole("button", { name: "Try again" }).click();
+    await page.getByText("Regional round table: Americas").waitFor();
     await context.close();
   });
 

@@ -11,6 +11,7 @@ import { StripMenu, VisitorStrip } from "./parts/frame/strip.js";
 import { language, setLanguage } from "./messages/messages.js";
 import { Invitation } from "./pages/sign-in/invitation.js";
 import { Join } from "./pages/join/join.js";
+import { LinkSignIn } from "./pages/sign-in/link-sign-in.js";
 import { NewCodes } from "./pages/sign-in/new-codes.js";
 
 const loadSignedIn = () => import("./signed-in.js");
@@ -33,10 +34,13 @@ interface AppProps {
 interface WebAppProps extends AppProps {
   /** The token from the link of a mail; null if another address was opened. */
   readonly invitation: string | null;
+  /** Whether a link that signs in was opened in a tab that is signed in. */
+  readonly isSwitching: boolean;
 }
 
 /** The whole web app in the language that the URL names. Changing the language does not reload the page. */
-export function WebApp({ typed: typedBefore, invitation: opened, ...props }: WebAppProps) {
+export function WebApp({ typed: typedBefore, invitation: opened, isSwitching, ...props }: WebAppProps) {
+  const [isAtLink, setAtLink] = useState(isSwitching);
   const [invitation, setInvitation] = useState(opened);
   const [typed, setTyped] = useState(typedBefore);
   const [path] = useLocation();
@@ -50,8 +54,10 @@ export function WebApp({ typed: typedBefore, invitation: opened, ...props }: Web
     <Router base={`/${chosen}`} key={loaded}>
       <DownloadNotice />
       <ErrorBoundary>
-        {invitation === null ? (
-          <Content {...props} typed={typed} onType={setTyped} />
+        {isAtLink ? (
+          <LinkSignIn {...props} onDone={() => setAtLink(false)} />
+        ) : invitation === null ? (
+          <Content {...props} code={isSwitching ? null : props.code} typed={typed} onType={setTyped} />
         ) : (
           <Invitation session={props.session} token={invitation} onDone={() => setInvitation(null)} />
         )}

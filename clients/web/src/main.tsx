@@ -8,18 +8,17 @@ import { takeProviderResponse } from "./api/provider-response.js";
 import { languageOfPath, takeCode } from "./parts/routes.js";
 import { setLanguage } from "./messages/messages.js";
 
-takeProviderResponse();
-await setLanguage(languageOfPath(location.pathname));
 const session = new Session();
-// This must happen before the first render: the code is removed from the URL, and a link with a code replaces the
-// current sign-in.
+const hasStrayResponse = takeProviderResponse(session.isSignedIn);
+await setLanguage(languageOfPath(location.pathname));
+// This must happen before the first render, because it removes the code from the URL.
 const code = takeCode();
-if (code !== null) session.clear();
+const isSwitching = session.isSignedIn && (code !== null || hasStrayResponse);
 const invitation = takeCode("invitation");
 // Text typed into the form of clients/web/page.mjs before this script had loaded.
 const typed = document.querySelector<HTMLInputElement>("#early-code")?.value ?? "";
 createRoot(document.getElementById("app")!).render(
-  <WebApp session={session} code={code} invitation={invitation} typed={typed} />,
+  <WebApp session={session} code={code} invitation={invitation} isSwitching={isSwitching} typed={typed} />,
 );
 // If a link with a code is opened in a page that is already loaded, the browser only changes the hash. Reloading signs
 // the user in and removes the code from the address bar.
