@@ -151,6 +151,7 @@ export const INPUTS = {
   editComment: { body: "Could the text name who keeps the data, and for how long?" },
   editIdea: { kind: "REQUEST", body: "Connect our smaller border posts to the databases.", locale: "EN" },
   enrolDelegates: { rows: [{ country: "ZM", name: "A new adviser", function: "ADVISER" }], dryRun: true },
+  eraseName: { name: "Anna Example" },
   eraseText: { textId: "<commentId>" },
   extendBallot: { seconds: 60 },
   extendBreakoutTimer: { seconds: 60 },

@@ -154,6 +154,9 @@ describe("free text and the audit trail", () => {
     const texts = ["AR", "EN", "ES", "FR"].map((locale) => ({ locale, text: TEXT }));
     await send(secretariat!, "makeAnnouncement", { conferenceId, texts });
     await send(secretariat!, "setOrganisationName", { conferenceId, names: TRANSLATIONS });
+    const name = mark("eraseName.name");
+    await send(secretariat!, "makeAnnouncement", { conferenceId, texts: [{ locale: "EN", text: name }] });
+    await send(secretariat!, "eraseName", { conferenceId, name });
     await send(secretariat!, "createApiToken", { conferenceId, name: TEXT });
     const url = `http://127.0.0.1:9/${mark("createWebhook.url").replaceAll(" ", "-")}`;
     await send(secretariat!, "createWebhook", { conferenceId, url, eventTypes: ["ROUND_TABLE_OPENING_UNDONE"] });

@@ -27,8 +27,8 @@ const names = (text: string): string[] => text.trim().split(/\s+/);
 
 /** Sent last and in this order, because they take away what the others need. */
 const ENDINGS = names(`
-  cancelRoundTable closeConsultation withdrawQuestion withdrawComment withdrawIdea eraseText endAppointment
-  handOverHead withdrawDelegate anonymisePerson closeRoundTable`);
+  cancelRoundTable closeConsultation withdrawQuestion withdrawComment withdrawIdea eraseText eraseName
+  endAppointment handOverHead withdrawDelegate anonymisePerson closeRoundTable`);
 
 /** Once the audit trail is closed, every other mutation in `buildScene()` is refused with the reason TRAIL_CLOSED. */
 const EXCEPTIONS = {

@@ -31,7 +31,7 @@ describe.each(RELEASES)("the database of release %s", (version) => {
     const [{ id }]: any[] = await query(database.url, sql);
     const { out: accessCode } = await runCommand(release, "admin", ["issue-code", "--participation", id]);
     const secretariat = new Client(server.url, await new Client(server.url).accessToken(accessCode.trim()));
-    const { data } = await secretariat.send("{ conferences { nodes { erasableTexts { textId kind } } } }");
+    const { data } = await secretariat.send("{ conferences { nodes { id erasableTexts { textId kind } } } }");
     const records = await secretariat.send(
       "{ conferences { nodes { roundTables { summaryRecord { sections { sentences { text } } } } } } }",
     );
@@ -43,6 +43,15 @@ describe.each(RELEASES)("the database of release %s", (version) => {
     for (const { textId } of erasableTexts) await expectSuccess(secretariat.mutate("eraseText", { textId }));
     const [voter]: any[] = await query(database.url, "SELECT participation_id FROM vote_record LIMIT 1");
     await expectSuccess(secretariat.mutate("anonymisePerson", { participationId: voter.participation_id }));
+    // A word of the titles stands for a name that this release has left behind.
+    const { id: conferenceId } = data.conferences.nodes[0];
+    const mentions = async () => {
+      const answer = await secretariat.run("NameMentions", { conferenceId, name: "River" });
+      return answer.data.conference.nameMentions.map(({ kind }) => kind).filter((kind) => kind !== "RECORD");
+    };
+    expect(await mentions()).toContain("CONFERENCE");
+    await expectSuccess(secretariat.mutate("eraseName", { conferenceId, name: "River" }));
+    expect(await mentions()).toEqual([]);
     server.signal("SIGTERM");
     await server.exited;
     for (const check of [runCommand(release, "recount", []), runCommand(release, "audit", ["verify"])])

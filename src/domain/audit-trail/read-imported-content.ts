@@ -1,7 +1,10 @@
 import type { EntityManager } from "typeorm";
 import { type AuditedContent, ContentChanges } from "../../event-log/audit-content.js";
 import type { AuditRows } from "../../event-log/audit-rows.js";
+import type { Transaction } from "../../event-log/transactions.js";
 import { CONFERENCE_CONTENT } from "../conference/conference.audit.js";
+import { Conference } from "../conference/conference.entity.js";
+import { StructureRecordedEvent } from "../conference/conference.events.js";
 import { DELEGATION_CONTENT, MEMBERSHIP_CONTENT } from "../conference/delegations/delegation.audit.js";
 import { AMENDMENT_CONTENT } from "../recommendation/amendments/amendment.audit.js";
 import { PARAGRAPHS_CONTENT, TEXT_CONTENT } from "../recommendation/recommendation.audit.js";
@@ -15,9 +18,10 @@ export function readImportedContent(tx: EntityManager, conferenceId: string): Pr
   return readContent(tx, conferenceId, [...STRUCTURE, ...TEXTS]);
 }
 
-/** Returns the structure of a conference that an earlier release has created, as if it were new. */
-export function readStructureContent(tx: EntityManager, conferenceId: string): Promise<AuditRows> {
-  return readContent(tx, conferenceId, STRUCTURE);
+/** Records the structure of a conference that an earlier release has created, as if it were new. */
+export async function recordStructure(tx: Transaction, id: string): Promise<void> {
+  tx.publish(StructureRecordedEvent, id, {}, { record: await readContent(tx, id, STRUCTURE) });
+  await tx.update(Conference, { id }, { isStructureAudited: true });
 }
 
 /** Kinds of content, each with the SQL condition for the rows of a conference ($1). */

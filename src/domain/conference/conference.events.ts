@@ -33,3 +33,7 @@ export class AccessCodesRevokedEvent extends DeclaredEvent<AccountPayload> {}
 
 @eventKind("EVENTS_KEPT")
 export class EventsKeptEvent extends DeclaredEvent<{ days: number }> {}
+
+/** Has the structure of a conference of an earlier release, as it was before its first change. */
+@eventKind("STRUCTURE_RECORDED", { isSigned: true })
+export class StructureRecordedEvent extends DeclaredEvent {}

@@ -1,5 +1,6 @@
 import type { DomainModule } from "../domain-module.js";
 import { ErasureService } from "./erasure.service.js";
+import { NameMentionsResolver } from "./names/name-mention.fields.js";
 import { ownDataRoute } from "./own-data.route.js";
 import { PersonService } from "./person.service.js";
 import { DeletedConference, PersonalDataRecord } from "./personal-data.entity.js";
@@ -26,10 +27,14 @@ import { CopiedPerson, PracticeCopy } from "./practice-copy.entity.js";
 export const personalDataModule: DomainModule = {
   entities: [PersonalDataRecord, DeletedConference, PracticeCopy, CopiedPerson],
   events: [events],
-  create: ({ database, transactions, codes }) => ({
+  create: ({ database, transactions, codes, hooks }) => ({
     resolvers: [
-      new PersonalDataMutations(new PersonService(transactions, codes), new ErasureService(transactions)),
+      new PersonalDataMutations(
+        new PersonService(transactions, codes, hooks.onConferenceChange),
+        new ErasureService(transactions),
+      ),
       new ConferencePersonalDataResolver(),
+      new NameMentionsResolver(),
       new ErasableTextResolver(),
       new PersonalDataRecordResolver(),
     ],

@@ -6,8 +6,9 @@ import { refuse } from "../../platform/kernel/refusal.js";
 import { correctNames } from "../accreditation/correct-names.js";
 import { EXTERNAL_ID_LENGTH } from "../accreditation/external-ids.rules.js";
 import { Conference } from "../conference/conference.entity.js";
+import type { ConferenceChangeHook } from "../conference/conference.service.js";
 import { Delegate } from "../conference/delegations/delegate.entity.js";
-import { holdStructure } from "../conference/lock-conference.js";
+import { holdStructure, requireSecretariat } from "../conference/lock-conference.js";
 import { Participation } from "../conference/participation.entity.js";
 import { requireNotAnonymised } from "../conference/require-not-anonymised.js";
 import { changeParticipations } from "../conference/write-participations.js";
@@ -26,15 +27,20 @@ import { withdrawDelegates } from "../round-table/attendance/withdraw-delegates.
 import { Translator } from "../translation-desk/desk.entity.js";
 import { dismissTranslators } from "../translation-desk/translators.js";
 import { forgetPeople } from "./forget-people.js";
+import { eraseName, type NameErasure } from "./names/erase-name.js";
+import { Name } from "./names/name.rules.js";
 import { PersonalDataRecord, PersonalDataRecordKind } from "./personal-data.entity.js";
+import type { AnonymisePersonInput, EraseNameInput } from "./personal-data.inputs.js";
 import { copiesOfPerson } from "./practice-copies.js";
-import { lockAsSecretariat } from "./record-step.js";
+import { PracticeCopy } from "./practice-copy.entity.js";
+import { ACTION, lockAsSecretariat, type Recorder } from "./record-step.js";
 
-/** Lets the secretariat correct the names and external ids of participants, and anonymise them. All are safe to repeat. */
+/** Lets the secretariat correct the names and external ids of participants, anonymise them, and erase typed names. All are safe to repeat. */
 export class PersonService {
   constructor(
     private readonly transactions: Transactions,
     private readonly codes: AccessCodeService,
+    private readonly onConferenceChange: ConferenceChangeHook,
   ) {}
 
   correctName(viewer: Viewer, participationId: string, name: string): Promise<Participation> {
@@ -68,20 +74,42 @@ export class PersonService {
   }
 
   /**
-   * The rows of the person stay, without a name, so that the votes and the attendance of the delegation stay provable. Each
-   * practice copy has a transaction of its own. They come first: after a crash, a repeat still knows the name.
+   * The rows of the person stay, without a name, so that the votes and the attendance of the delegation stay provable. The typed
+   * fields and each practice copy have transactions of their own. They come first: after a crash, a repeat still knows the name.
    */
-  async anonymise(viewer: Viewer, participationId: string): Promise<Participation> {
-    const id = requireId(participationId);
-    const copies = await this.transactions.run(viewer, async (tx) =>
-      copiesOfPerson(tx, (await lockOtherPerson(tx, viewer, id)).person),
-    );
+  async anonymise(viewer: Viewer, input: AnonymisePersonInput): Promise<Participation> {
+    const id = requireId(input.participationId);
+    const { conferenceId, displayName, copies } = await this.transactions.run(viewer, async (tx) => {
+      const { person } = await lockOtherPerson(tx, viewer, id);
+      return { ...person, copies: await copiesOfPerson(tx, person) };
+    });
+    const personIds = [id, ...copies.map((copy) => copy.id)];
+    await this.eraseTyped(viewer, { ...input, conferenceId, name: displayName }, personIds);
     for (const copy of copies) await this.anonymiseCopy(copy);
     return this.transactions.run(viewer, async (tx) => {
       const { actor, person } = await lockOtherPerson(tx, viewer, id);
       await this.anonymiseLocked(tx, actor, person);
       return tx.findOneByOrFail(Participation, { id });
     });
+  }
+
+  async eraseName(viewer: Viewer, input: EraseNameInput): Promise<Conference> {
+    const name = requireText("name", input.name, 200);
+    const id = await this.transactions.read((tx) => requireSecretariat(tx, viewer, input.conferenceId, ACTION));
+    await this.eraseTyped(viewer, { ...input, conferenceId: id, name }, []);
+    return this.transactions.read((tx) => tx.findOneByOrFail(Conference, { id }));
+  }
+
+  private async eraseTyped(viewer: Viewer, input: EraseNameInput, personIds: readonly string[]): Promise<void> {
+    const { conferenceId: originalId, keptMentionIds } = input;
+    const sought = { name: new Name(input.name), personIds, keptMentionIds: keptMentionIds ?? [] };
+    const erase = (actor: { accountId: string | null }, erasure: NameErasure): Promise<void> =>
+      this.transactions.run(actor, (tx) => eraseName(tx, erasure, this.onConferenceChange));
+    await erase(viewer, { ...sought, conferenceId: originalId, findRecorder: (tx) => lockAsSecretariat(tx, viewer) });
+    for (const { conferenceId } of await this.transactions.read((tx) => tx.findBy(PracticeCopy, { originalId }))) {
+      const findRecorder = (): Promise<Recorder> => Promise.resolve({ id: null, conferenceId });
+      await erase({ accountId: null }, { ...sought, conferenceId, findRecorder });
+    }
   }
 
   /** The viewer has no part in a practice copy, and none of its rows may refer to another conference. So it names the person. */

@@ -12,6 +12,7 @@ export enum PersonalDataRecordKind {
   IDEA_ERASED = "IDEA_ERASED",
   DRAFT_ERASED = "DRAFT_ERASED",
   AMENDMENT_ERASED = "AMENDMENT_ERASED",
+  NAME_ERASED = "NAME_ERASED",
 }
 registerEnumType(PersonalDataRecordKind, {
   name: "PersonalDataRecordKind",
@@ -24,10 +25,14 @@ registerEnumType(PersonalDataRecordKind, {
     IDEA_ERASED: { description: "It has erased the text of an idea." },
     DRAFT_ERASED: { description: "It has erased a draft, with its amendments and comments." },
     AMENDMENT_ERASED: { description: "It has erased the words of an amendment, or of a proposal for one." },
+    NAME_ERASED: { description: "It has erased a name where it was typed." },
   },
 });
 
-/** By table: the hash of the rows from before the first entry of the audit trail, before and after an erasure. */
+/**
+ * Hashes before and after an erasure. By table: that of the rows from before the first entry of the audit trail. By kind and id,
+ * with a space between them: that of content in which a name was erased.
+ */
 export type RenewedHashes = Record<string, { before: string; after: string }>;
 
 /** The triggers and the verifier of the audit trail accept an erasure only if it has such a row. */
@@ -36,7 +41,7 @@ export type RenewedHashes = Record<string, { before: string; after: string }>;
 @Entity("personal_data_record")
 @Check(
   "personal_data_record_kind",
-  "kind IN ('NAME_CORRECTED', 'PERSON_ANONYMISED', 'COMMENT_ERASED', 'QUESTION_ERASED', 'IDEA_ERASED', 'DRAFT_ERASED', 'AMENDMENT_ERASED')",
+  "kind IN ('NAME_CORRECTED', 'PERSON_ANONYMISED', 'COMMENT_ERASED', 'QUESTION_ERASED', 'IDEA_ERASED', 'DRAFT_ERASED', 'AMENDMENT_ERASED', 'NAME_ERASED')",
 )
 export class PersonalDataRecord {
   @PrimaryColumn({ type: "uuid" })
@@ -52,7 +57,8 @@ export class PersonalDataRecord {
   kind!: PersonalDataRecordKind;
 
   @Field(() => ID, {
-    description: "The id of the participation, comment, question, idea, recommendation, amendment or proposal.",
+    description:
+      "The id of the participation, comment, question, idea, recommendation, amendment or proposal. For a name, that of the conference, or of a former venue or reported topic.",
   })
   @Index()
   @Column({ type: "uuid" })
@@ -60,8 +66,8 @@ export class PersonalDataRecord {
 
   @Index()
   @ForeignKey(() => Participation)
-  @Column({ type: "uuid" })
-  recordedById!: string;
+  @Column({ type: "uuid", nullable: true })
+  recordedById!: string | null;
 
   @Field(() => Date, { description: "When it was done." })
   @Column({ type: "timestamptz", default: () => "clock_timestamp()" })

@@ -1,12 +1,19 @@
 import { Resolver } from "type-graphql";
 import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult, safeToRepeat } from "../../platform/graphql/mutation.js";
+import { Conference } from "../conference/conference.entity.js";
 import { Participation } from "../conference/participation.entity.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import type { ErasureService } from "./erasure.service.js";
 import type { PersonService } from "./person.service.js";
 import { PersonalDataRecord } from "./personal-data.entity.js";
-import { AnonymisePersonInput, CorrectNameInput, EraseTextInput, SetExternalIdInput } from "./personal-data.inputs.js";
+import {
+  AnonymisePersonInput,
+  CorrectNameInput,
+  EraseNameInput,
+  EraseTextInput,
+  SetExternalIdInput,
+} from "./personal-data.inputs.js";
 
 const CorrectName = mutationResult(
   "correctName",
@@ -25,6 +32,10 @@ const SetExternalId = mutationResult(
 const AnonymisePerson = mutationResult("anonymisePerson", "The person was anonymised.", {
   participation: [Participation, "The person, without a name."],
 });
+
+const EraseName = mutationResult("eraseName", "The name was erased.", { conference: [Conference, "The conference."] }, [
+  InvalidInput,
+]);
 
 const EraseText = mutationResult(
   "eraseText",
@@ -61,10 +72,19 @@ export class PersonalDataMutations {
   @safeToRepeat
   @mutation(
     AnonymisePerson,
-    "Erases the name, the external id, the e-mail address and the linked identity of a participant, and ends the person's functions and access, also in the practice copies of the conference on this server. Texts, the votes of the delegation and appointments at closed round tables stay. Only another member of the secretariat may do this. Cannot be undone.",
+    "Erases the name, the external id, the e-mail address and the linked identity of a participant, does what `eraseName` does with that name, and ends the person's functions and access, also in the practice copies of the conference on this server. Texts, the votes of the delegation and appointments at closed round tables stay. Only another member of the secretariat may do this. Cannot be undone.",
   )
   async anonymisePerson(@input(AnonymisePersonInput) input: AnonymisePersonInput, @currentViewer viewer: Viewer) {
-    return AnonymisePerson.success({ participation: await this.people.anonymise(viewer, input.participationId) });
+    return AnonymisePerson.success({ participation: await this.people.anonymise(viewer, input) });
+  }
+
+  @safeToRepeat
+  @mutation(
+    EraseName,
+    "Replaces a name by `[erased]` in all `Conference.nameMentions` but the record, also in the practice copies on this server. It is for people who are no participants, and for other spellings. Only the secretariat may do this, also after the close. Cannot be undone.",
+  )
+  async eraseName(@input(EraseNameInput) input: EraseNameInput, @currentViewer viewer: Viewer) {
+    return EraseName.success({ conference: await this.people.eraseName(viewer, input) });
   }
 
   @safeToRepeat

@@ -28,10 +28,16 @@ export async function recordStep(
   return tx.findOneByOrFail(PersonalDataRecord, { id: id! });
 }
 
+/** Who takes a step. In a practice copy it can be nobody, because its rows may not refer to another conference. */
+export interface Recorder {
+  readonly id: string | null;
+  readonly conferenceId: string;
+}
+
 /** The same for several subjects. Returns the ids of the records. */
 export async function recordSteps(
   tx: Transaction,
-  { id: recordedById, conferenceId }: Participation,
+  { id: recordedById, conferenceId }: Recorder,
   kind: PersonalDataRecordKind,
   subjectIds: readonly string[],
   renewedHashes: RenewedHashes = {},

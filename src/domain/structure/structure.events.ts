@@ -152,12 +152,6 @@ export class SeatsChangedEvent extends QuorumEvent<{ seatedIds: string[]; unseat
   }
 }
 
-// No subscriber receives the last two.
-
-/** The last event of its topic. It revokes all subscriptions. */
+/** The last event of its topic. It revokes all subscriptions, and no subscriber receives it. */
 @eventKind("ROUND_TABLE_REMOVED")
 export class RoundTableRemovedEvent extends DeclaredEvent {}
-
-/** Has the structure of a conference of an earlier release, as it was before its first change. */
-@eventKind("STRUCTURE_RECORDED", { isSigned: true })
-export class StructureRecordedEvent extends DeclaredEvent {}

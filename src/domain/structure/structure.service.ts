@@ -1,10 +1,10 @@
 import type { EntityManager } from "typeorm";
 import { isTrailClosed } from "../../audit-trail/is-trail-closed.js";
-import type { Transaction, Transactions } from "../../event-log/transactions.js";
+import type { Transactions } from "../../event-log/transactions.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId } from "../../platform/graphql/input.js";
 import { refuse } from "../../platform/kernel/refusal.js";
-import { readStructureContent } from "../audit-trail/read-imported-content.js";
+import { recordStructure } from "../audit-trail/read-imported-content.js";
 import { Conference } from "../conference/conference.entity.js";
 import type { Delegation } from "../conference/delegations/delegation.entity.js";
 import { holdStructure, lockConference } from "../conference/lock-conference.js";
@@ -20,7 +20,6 @@ import { RoundTable } from "../round-table/round-table.entity.js";
 import { afterCountdowns } from "./after-countdowns.js";
 import { Consequences } from "./consequences.types.js";
 import type { FormedGroup, StructureChange } from "./structure-change.js";
-import { StructureRecordedEvent } from "./structure.events.js";
 
 /** The object that a mutation names: its type and its id. */
 type Subject = readonly [
@@ -106,9 +105,4 @@ function groupsOf(tx: EntityManager, conferenceId: string): Promise<FormedGroup[
      WHERE t.conference_id = $1`,
     [conferenceId],
   );
-}
-
-async function recordStructure(tx: Transaction, id: string): Promise<void> {
-  tx.publish(StructureRecordedEvent, id, {}, { record: await readStructureContent(tx, id) });
-  await tx.update(Conference, { id }, { isStructureAudited: true });
 }

@@ -2,7 +2,7 @@ import type { Chain } from "./chain.js";
 import { CONTENT_KINDS, type ContentKind } from "./content-kinds.js";
 import type { Findings } from "./findings.js";
 import { stream, WAITING, waitingEvents } from "./rows.js";
-import type { Query } from "./tables.js";
+import { IS_AFTER_CLOSING, type Query } from "./tables.js";
 
 interface Content {
   readonly kind: string;
@@ -14,6 +14,8 @@ interface Content {
   readonly isErased: boolean | null;
   /** Null if no entry recorded it. */
   readonly changes: readonly Change[] | null;
+  /** The erasures of names after the closing entry. Only their records have them. */
+  readonly lateChanges: readonly Change[] | null;
   /** Whether a release up to 0.3.0, which recorded no content, has worked on the conference. */
   readonly hasEarlierRelease: boolean;
   /** Whether an entry has recorded the whole structure, and no such release has worked on the conference since. */
@@ -42,6 +44,11 @@ export async function compareContent(
     const kind = CONTENT_KINDS.find((one) => one.kind === content.kind);
     if (!kind || isErased || (changes && leadTo(kind, changes, hash))) continue; // a later release can have more kinds
     const name = `${kind.table} ${id}${symbol === null ? "" : ` (${symbol})`}: ${kind.covers}`;
+    const { lateChanges } = content;
+    if (kind.isStructure && changes && lateChanges && leadTo(kind, [...changes, ...lateChanges], hash)) {
+      findings.note(`${name} are no longer proved, because a name was erased in them after the closing entry.`);
+      continue;
+    }
     const later = changes?.filter(({ number }) => number > earlierUntil) ?? [];
     if (hash === null) findings.add(`${name} were recorded, but are not in the tables.`);
     else if (!changes && mayBeUnrecorded(kind, content)) unproved.set(kind, (unproved.get(kind) ?? 0) + 1);
@@ -94,15 +101,21 @@ const contentSql = (isClosed: boolean): string => `
   ), recorded AS (
     SELECT c ->> 'kind' AS kind, c ->> 'id' AS id, jsonb_agg(c || jsonb_build_object('number', number)) AS changes
     FROM events, jsonb_array_elements(changes) c GROUP BY 1, 2
+  ), late AS (
+    SELECT split_part(key, ' ', 1) AS kind, split_part(key, ' ', 2) AS id, jsonb_agg(value) AS changes
+    FROM personal_data_record, jsonb_each(renewed_hashes)
+    WHERE conference_id = $1 AND kind = 'NAME_ERASED' AND value ->> 'before' IS NOT NULL AND ${IS_AFTER_CLOSING} GROUP BY 1, 2
   ), earlier AS (
     SELECT coalesce(body ->> 'recommendationId', (SELECT recommendation_id::text FROM ballot WHERE id = (body ->> 'ballotId')::uuid)) AS text_id,
       max(number) AS last
     FROM events WHERE changes IS NULL GROUP BY 1
   )
   SELECT kind, id, (SELECT symbol FROM recommendation t WHERE t.id = c.text_id), c.hash, c.is_erased AS "isErased", r.changes,
+    l.changes AS "lateChanges",
     EXISTS (SELECT FROM earlier) OR NOT EXISTS (SELECT FROM events WHERE kind = 'CONFERENCE_LOADED') AS "hasEarlierRelease",
     coalesce((SELECT min((one ->> 'number')::bigint) FROM recorded, jsonb_array_elements(changes) one WHERE kind = 'conference')
       > (SELECT coalesce(max(last), -1) FROM earlier), false) AS "isStructureRecorded",
     coalesce(e.last, -1)::float8 AS "earlierUntil"
-  FROM (${CURRENT}) c FULL JOIN recorded r USING (kind, id) LEFT JOIN earlier e ON e.text_id = c.text_id::text
+  FROM (${CURRENT}) c FULL JOIN recorded r USING (kind, id) LEFT JOIN late l USING (kind, id)
+  LEFT JOIN earlier e ON e.text_id = c.text_id::text
   ORDER BY kind, id`;

@@ -45,6 +45,7 @@ export const ERASED_DRAFTS = `(${recorded("DRAFT_ERASED")} AND NOT EXISTS (SELEC
 const ERASED_WITHOUT_BALLOT = `(${recorded("AMENDMENT_ERASED")} AND NOT EXISTS (SELECT FROM ballot WHERE amendment_id = subject_id))`;
 export const ERASED_AMENDMENTS = `(SELECT id FROM amendment WHERE id IN ${ERASED_WITHOUT_BALLOT}
   AND (state NOT IN ('ADOPTED', 'ACCEPTED_BY_SPONSORS') OR parent_id IN ${ERASED_WITHOUT_BALLOT}))`;
+const HAS_ERASED_NAME = `id IN (${recorded("NAME_ERASED")})`;
 const IS_ERASED_COMMENT = `id IN (${recorded("COMMENT_ERASED")}) OR recommendation_id IN ${ERASED_DRAFTS}`;
 
 export const TABLES: readonly AuditedTable[] = [
@@ -239,7 +240,7 @@ export const TABLES: readonly AuditedTable[] = [
     hidden: ["title"],
     condition: `report_id IN (SELECT id FROM priority_report WHERE round_table_id IN ${ROUND_TABLES})`,
     erasure: {
-      when: `topic_id IN (SELECT id FROM idea_topic WHERE idea_id IN (${recorded("IDEA_ERASED")}))`,
+      when: `topic_id IN (SELECT id FROM idea_topic WHERE idea_id IN (${recorded("IDEA_ERASED")})) OR ${HAS_ERASED_NAME}`,
       values: { title: ERASED },
     },
   },
@@ -255,6 +256,7 @@ export const TABLES: readonly AuditedTable[] = [
     columns: split("id conference_id city starts_on ends_on time_zone replaced_at"),
     hidden: ["city"],
     condition: "conference_id = $1",
+    erasure: { when: HAS_ERASED_NAME, values: { city: ERASED } },
   },
   {
     name: "personal_data_record",

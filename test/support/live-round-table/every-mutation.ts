@@ -58,7 +58,7 @@ const SITTING: Step[] = [
     takeUpAgendaItem suspendAgendaItem takeUpAgendaItem deferAgendaItem reopenAgendaItem openSpeakersList requestFloor withdrawRequest requestFloor
     skipSpeaker restoreIntervention callSpeaker startSpeaking extendTime pauseSpeaker resumeSpeaker endSpeech`),
   step("requestFloor", { kind: "POINT_OF_ORDER" }),
-  ...each(`ruleOnPointOfOrder closeSpeakersList setPresentation removeSlides openQuestions`),
+  ...each(`ruleOnPointOfOrder closeSpeakersList setPresentation eraseName removeSlides openQuestions`),
   step("askQuestion", {}, { then: { otherQuestionId: "questionId" } }),
   ...each("askQuestion"),
   ...["supportQuestion", "withdrawQuestionSupport"].map((name) => step(name, {}, { by: "ke" })),

@@ -1,12 +1,14 @@
 import "./presentation-form.css";
-import { type FormEvent, useState } from "react";
+import { type FormEvent, useId, useState } from "react";
 import type { Locale, PresentationForm } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
 import { enumLabel } from "../../parts/forms/action.js";
 import { LimitedInput, LimitedTextarea } from "../../parts/forms/limited-field.js";
+import { searchable } from "../../parts/names.js";
 import { Problem } from "../../parts/problem.js";
 import { rebase } from "../../parts/forms/rebase.js";
 import { useDraft } from "../../parts/forms/use-draft.js";
+import { usePossibleSpeakers } from "./use-possible-speakers.js";
 import type { Content, EditedPresentation as Presentation } from "./use-presentation-editing.js";
 
 const FORMS: readonly PresentationForm[] = [
@@ -146,9 +148,24 @@ function SpeakersField({ speakers, nameless, onChange }: SpeakersFieldProps) {
   const rows = speakers.at(-1)?.name === "" || speakers.length >= MAX_SPEAKERS ? speakers : [...speakers, NOBODY];
   const change = (index: number, next: Partial<Speaker>): void =>
     onChange(rows.with(index, { ...rows[index]!, ...next }));
+  const id = useId();
+  const people = usePossibleSpeakers();
+  const isFree = (personId: string, index = -1): boolean =>
+    rows.every(({ participationId }, other) => other === index || participationId !== personId);
+  const type = (index: number, name: string): void => {
+    const typed = searchable(name.trim());
+    const named = people.filter((person) => searchable(person.name) === typed && isFree(person.id, index));
+    change(index, { name, participationId: named.length === 1 ? named[0]!.id : null });
+  };
   return (
     <fieldset>
       <legend>{t("presentation.speakers")}</legend>
+      <p className="small quiet">{t("presentation.edit.offer")}</p>
+      <datalist id={id}>
+        {people.map(
+          (person) => isFree(person.id) && <option key={person.id} value={person.name} label={person.label} />,
+        )}
+      </datalist>
       {rows.map(({ participationId, name, office }, index) => (
         <div key={index} className="speaker-fields">
           <LimitedInput
@@ -158,9 +175,10 @@ function SpeakersField({ speakers, nameless, onChange }: SpeakersFieldProps) {
             placeholder={t("presentation.edit.name", { number: index + 1 })}
             className="speaker-name"
             aria-invalid={index === nameless}
-            readOnly={participationId !== null}
+            list={id}
+            autoComplete="off"
             value={name}
-            onChange={({ target }) => change(index, { name: target.value })}
+            onChange={({ target }) => type(index, target.value)}
           />
           <LimitedInput
             dir="auto"
@@ -180,6 +198,7 @@ function SpeakersField({ speakers, nameless, onChange }: SpeakersFieldProps) {
               <span className="unseen"> {name}</span>
             </button>
           )}
+          {participationId !== null && <p className="small quiet">{t("presentation.edit.linked", { name })}</p>}
         </div>
       ))}
       <Problem message={nameless >= 0 ? t("presentation.edit.needsName", { number: nameless + 1 }) : null} />

@@ -42,8 +42,7 @@ export function LinkSignIn({ session, code, onDone }: LinkSignInProps) {
           <div className="door-card">
             <h1>{t("signIn.linkFailed")}</h1>
             <p role="alert">
-              {isRefused ? t("signIn.linkRefused") : errorMessage(failure.code, failure, times)}{" "}
-              {t("signIn.stillSignedIn")}
+              {reasonOf(failure, times)} {t("signIn.stillSignedIn")}
             </p>
             <button type="button" className="button is-main is-wide" onClick={stay}>
               {t("signIn.stay")}
@@ -60,4 +59,9 @@ export function LinkSignIn({ session, code, onDone }: LinkSignInProps) {
       </main>
     </>
   );
+}
+
+function reasonOf(failure: Failure, times: ReturnType<typeof useTimes>): string {
+  if (failure.code === REFUSED.code) return t("signIn.linkRefused");
+  return failure.code === "UNANSWERED" ? t("invitation.noResponse") : errorMessage(failure.code, failure, times);
 }

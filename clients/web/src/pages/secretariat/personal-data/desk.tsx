@@ -25,7 +25,7 @@ export function PersonalDataDesk({ id }: { readonly id: string }) {
     <div className="personal-data">
       <h1>{t("desk.personalData")}</h1>
       <p>{t("privacy.deskWords")}</p>
-      <People conferenceId={id} onShowTexts={(author) => setFilter({ author })} onChanged={reload} />
+      <People conferenceId={id} onShowTexts={setFilter} onChanged={reload} />
       <Texts conferenceId={id} filter={filter} onFilter={setFilter} onErased={reload} />
       <section className="panel desk-part" aria-labelledby="privacy-records">
         <h2 id="privacy-records">{t("privacy.records")}</h2>
@@ -47,12 +47,7 @@ function RecordList({ records: { nodes, totalCount } }: { readonly records: Reco
               {t(`privacy.${kind}`)} <bdi className="small quiet">{subjectId}</bdi>
             </span>
             <span className="small quiet">
-              <bdi>
-                {kind === "PERSON_ANONYMISED" && recordedBy.id === subjectId
-                  ? t("privacy.inOriginal")
-                  : recordedBy.displayName}
-              </bdi>{" "}
-              · {times.moment(recordedAt)}
+              <bdi>{recordedBy?.displayName ?? t("privacy.inOriginal")}</bdi> · {times.moment(recordedAt)}
             </span>
           </li>
         ))}

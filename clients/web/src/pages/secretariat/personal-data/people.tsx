@@ -3,6 +3,7 @@ import {
   PersonalDataAnonymiseDocument,
   PersonalDataCorrectNameDocument,
   PersonalDataDelegationsDocument,
+  PersonalDataEraseNameDocument,
 } from "../../../api/generated/personal-data.js";
 import { locale, t } from "../../../messages/messages.js";
 import { useAction } from "../../../parts/forms/action.js";
@@ -14,12 +15,14 @@ import { nameOf, searchable } from "../../../parts/names.js";
 import { Problem } from "../../../parts/problem.js";
 import { useQuery } from "../../../parts/requests/use-query.js";
 import { type Participant, useParticipants } from "../parts/use-participants.js";
+import { NameErasure } from "./name-erasure.js";
+import type { TextFilter } from "./texts.js";
 
 const MAX_SHOWN = 20;
 
 interface PeopleProps {
   readonly conferenceId: string;
-  readonly onShowTexts: (person: Participant) => void;
+  readonly onShowTexts: (filter: TextFilter) => void;
   readonly onChanged: () => void;
 }
 
@@ -49,7 +52,13 @@ export function People({ conferenceId, onShowTexts, onChanged }: PeopleProps) {
       <h2 id="privacy-people">{t("privacy.people")}</h2>
       <label className="search">
         {t("privacy.findPerson")}
-        <input type="search" dir="auto" value={typed} onInput={({ currentTarget }) => setTyped(currentTarget.value)} />
+        <input
+          type="search"
+          dir="auto"
+          maxLength={200}
+          value={typed}
+          onInput={({ currentTarget }) => setTyped(currentTarget.value)}
+        />
       </label>
       {!participants && <Loading error={error} retry={reload} />}
       <p className="quiet small" role="status">
@@ -60,6 +69,7 @@ export function People({ conferenceId, onShowTexts, onChanged }: PeopleProps) {
         {found.slice(0, MAX_SHOWN).map((person) => (
           <Person
             key={person.id}
+            conferenceId={conferenceId}
             person={person}
             place={placeOf(person)}
             onShowTexts={onShowTexts}
@@ -67,18 +77,59 @@ export function People({ conferenceId, onShowTexts, onChanged }: PeopleProps) {
           />
         ))}
       </ul>
+      {words.length > 0 && (
+        <TypedName key={typed} conferenceId={conferenceId} name={typed.trim()} onChanged={onChanged} />
+      )}
     </section>
   );
 }
 
-interface PersonProps extends Pick<PeopleProps, "onShowTexts"> {
+/** For a guest, a person who is anonymised already, and another spelling of a name. */
+function TypedName({ conferenceId, name, onChanged }: Omit<PeopleProps, "onShowTexts"> & { readonly name: string }) {
+  const erase = useAction(PersonalDataEraseNameDocument);
+  const [isOpen, setOpen] = useState(false);
+  const [erasureCount, setErasureCount] = useState(0);
+  const confirm = async (keptMentionIds: string[]): Promise<void> => {
+    if ((await erase.run({ input: { conferenceId, name, keptMentionIds } }))?.kind !== "done") return;
+    setErasureCount(erasureCount + 1);
+    announceNow(t("privacy.NAME_ERASED"));
+    onChanged();
+  };
+  return (
+    <>
+      <p>
+        <button type="button" className="button is-small" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          {t("privacy.findTyped")}
+        </button>
+      </p>
+      {isOpen && (
+        <NameErasure key={erasureCount} conferenceId={conferenceId} name={name} onTextErased={onChanged}>
+          {(keptIds, hasMentions) =>
+            hasMentions && (
+              <Confirmation
+                label={t("privacy.eraseNameNow")}
+                action={erase}
+                onCancel={() => setOpen(false)}
+                onConfirm={() => void confirm(keptIds)}
+              >
+                {t("privacy.eraseNameWords")}
+              </Confirmation>
+            )
+          }
+        </NameErasure>
+      )}
+    </>
+  );
+}
+
+interface PersonProps extends Omit<PeopleProps, "onChanged"> {
   readonly person: Participant;
   readonly place: string;
   /** Gets the corrected name, so that the person stays in the list. */
   readonly onChanged: (name: string | null) => void;
 }
 
-function Person({ person, place, onShowTexts, onChanged }: PersonProps) {
+function Person({ conferenceId, person, place, onShowTexts, onChanged }: PersonProps) {
   const anonymise = useAction(PersonalDataAnonymiseDocument);
   const [open, setOpen] = useState<"name" | "anonymise" | null>(null);
   const { id: participationId, displayName: name } = person;
@@ -87,8 +138,11 @@ function Person({ person, place, onShowTexts, onChanged }: PersonProps) {
     announceNow(t(corrected === null ? "privacy.PERSON_ANONYMISED" : "privacy.NAME_CORRECTED"));
     onChanged(corrected);
   };
-  const confirm = async (): Promise<void> => {
-    if ((await anonymise.run({ input: { participationId } }))?.kind === "done") done(null);
+  const confirm = async (keptMentionIds: string[]): Promise<void> => {
+    if ((await anonymise.run({ input: { participationId, keptMentionIds } }))?.kind !== "done") return;
+    done(null);
+    // The person leaves the list, and the texts that still have the name must not.
+    onShowTexts({ words: name });
   };
   return (
     <li aria-label={name}>
@@ -104,7 +158,7 @@ function Person({ person, place, onShowTexts, onChanged }: PersonProps) {
         >
           {t("privacy.correct")}
         </button>
-        <button type="button" className="button is-small" onClick={() => onShowTexts(person)}>
+        <button type="button" className="button is-small" onClick={() => onShowTexts({ author: person })}>
           {t("privacy.showTexts")}
         </button>
         <button
@@ -118,14 +172,23 @@ function Person({ person, place, onShowTexts, onChanged }: PersonProps) {
       </span>
       {open === "name" && <NameForm person={person} onCancel={() => setOpen(null)} onDone={done} />}
       {open === "anonymise" && (
-        <Confirmation
-          label={t("privacy.anonymiseNow")}
-          action={anonymise}
-          onCancel={() => setOpen(null)}
-          onConfirm={() => void confirm()}
+        <NameErasure
+          conferenceId={conferenceId}
+          name={name}
+          participationId={participationId}
+          onTextErased={() => onChanged(null)}
         >
-          {t("privacy.anonymiseWords")}
-        </Confirmation>
+          {(keptIds) => (
+            <Confirmation
+              label={t("privacy.anonymiseNow")}
+              action={anonymise}
+              onCancel={() => setOpen(null)}
+              onConfirm={() => void confirm(keptIds)}
+            >
+              {t("privacy.anonymiseWords")}
+            </Confirmation>
+          )}
+        </NameErasure>
       )}
     </li>
   );

@@ -67,7 +67,26 @@ export function Texts({ conferenceId, filter, onFilter, onErased }: TextsProps) 
   );
 }
 
-function Found({ conferenceId, filter, onErased }: Omit<TextsProps, "onFilter"> & { readonly filter: TextFilter }) {
+type ListProps = Pick<TextsProps, "conferenceId" | "onErased">;
+
+/** The texts that have a name; nothing if there are none. */
+export function TextsWithName({ name, ...props }: ListProps & { readonly name: string }) {
+  const { texts, error, reload, erased } = useTexts({ words: name }, props);
+  if (!texts) return <Loading error={error} retry={reload} />;
+  if (texts.length === 0) return null;
+  return (
+    <div>
+      <p>{t("privacy.textsWithName")}</p>
+      <ul>
+        {texts.map((text) => (
+          <Row key={text.textId} text={text} onErased={erased} />
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+function useTexts(filter: TextFilter, { conferenceId, onErased }: ListProps) {
   const [{ data, error }, execute] = useQuery({
     query: PersonalDataTextsDocument,
     variables: { id: conferenceId, locale: locale(), text: filter.words ?? null, authorId: filter.author?.id ?? null },
@@ -78,7 +97,11 @@ function Found({ conferenceId, filter, onErased }: Omit<TextsProps, "onFilter"> 
     reload();
     onErased();
   };
-  const texts = data?.conference?.erasableTexts;
+  return { texts: data?.conference?.erasableTexts, error, reload, erased };
+}
+
+function Found({ filter, ...props }: ListProps & { readonly filter: TextFilter }) {
+  const { texts, error, reload, erased } = useTexts(filter, props);
   if (!texts) return <Loading error={error} retry={reload} />;
   return (
     <>

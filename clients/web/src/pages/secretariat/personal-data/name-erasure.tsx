@@ -1,0 +1,74 @@
+import { type ReactNode, useState } from "react";
+import { PersonalDataMentionsDocument } from "../../../api/generated/personal-data.js";
+import type { PersonalDataMentionsQuery } from "../../../api/generated/types.js";
+import { t } from "../../../messages/messages.js";
+import { isTooLongToSearch } from "../../../parts/forms/search-limits.js";
+import { Loading } from "../../../parts/frame/loading.js";
+import { useQuery } from "../../../parts/requests/use-query.js";
+import { TextsWithName } from "./texts.js";
+
+type Mention = NonNullable<NonNullable<PersonalDataMentionsQuery["conference"]>["nameMentions"]>[number];
+
+/** The limit of `Conference.nameMentions`. */
+const MAX_MENTIONS = 200;
+
+interface NameErasureProps {
+  readonly conferenceId: string;
+  readonly name: string;
+  /** The participant with this name, if it is that of one. */
+  readonly participationId?: string;
+  readonly onTextErased: () => void;
+  /** Returns the last question. It comes only after the user could see what the answer erases. */
+  readonly children: (keptMentionIds: string[], hasMentions: boolean) => ReactNode;
+}
+
+/** Shows all fields and texts that have a name. The fields are ticked for erasure. */
+export function NameErasure({ conferenceId, name, participationId, onTextErased, children }: NameErasureProps) {
+  const [{ data, error, fetching }, execute] = useQuery({
+    query: PersonalDataMentionsDocument,
+    variables: { id: conferenceId, name: participationId ? null : name, participationId: participationId ?? null },
+    requestPolicy: "network-only",
+  });
+  const [keptIds, setKeptIds] = useState<string[]>([]);
+  const mentions = data?.conference?.nameMentions;
+  if (!mentions || fetching) return <Loading error={error} retry={() => execute({ requestPolicy: "network-only" })} />;
+  const toggle = (id: string): void =>
+    setKeptIds(keptIds.includes(id) ? keptIds.filter((other) => other !== id) : [...keptIds, id]);
+  const erasable = mentions.filter(isErasable);
+  const inRecord = mentions.filter((mention) => !isErasable(mention));
+  return (
+    <div className="name-erasure">
+      {erasable.length === 0 ? (
+        <p role="status">{t("privacy.noMentions")}</p>
+      ) : (
+        <fieldset>
+          <legend>{t("privacy.mentions")}</legend>
+          {erasable.map(({ mentionId, kind, excerpt }) => (
+            <label key={mentionId} className="radio">
+              <input type="checkbox" checked={!keptIds.includes(mentionId)} onChange={() => toggle(mentionId)} />
+              <span>
+                <span className="small quiet">{t(`privacy.mention.${kind}`)}</span> <bdi>{excerpt}</bdi>
+              </span>
+            </label>
+          ))}
+        </fieldset>
+      )}
+      {erasable.length === MAX_MENTIONS && <p>{t("privacy.firstMentions", { count: MAX_MENTIONS })}</p>}
+      {inRecord.length > 0 && (
+        <div>
+          <p>{t("privacy.inRecord")}</p>
+          {inRecord.map(({ mentionId, excerpt }) => (
+            <p key={mentionId} className="quiet">
+              <bdi>{excerpt}</bdi>
+            </p>
+          ))}
+        </div>
+      )}
+      {!isTooLongToSearch(name) && <TextsWithName conferenceId={conferenceId} name={name} onErased={onTextErased} />}
+      {children(keptIds, erasable.length > 0)}
+    </div>
+  );
+}
+
+const isErasable = (mention: Mention): mention is Mention & { kind: Exclude<Mention["kind"], "RECORD"> } =>
+  mention.kind !== "RECORD";
