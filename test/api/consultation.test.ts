@@ -258,8 +258,8 @@ describe("a consultation", () => {
     for (const client of [secretariat, facilitator!]) expect(await totals(client)).toEqual([]);
     await close(consultationId);
     expect(await extend(secretariat, 1_800, 2)).toBe("InvalidState");
-    for (const client of [secretariat, facilitator!]) expect(await totals(client)).toEqual(shown);
-    for (const client of [other!, head]) expect(await totals(client)).toEqual([]);
+    expect(await totals(secretariat)).toEqual(shown);
+    for (const client of [facilitator!, other!, head]) expect(await totals(client)).toEqual([]);
     await expectSuccess(secretariat.mutate("publishThemes", { consultationId, expectedVersion: 2 }));
     for (const client of [other!, head]) expect(await totals(client)).toEqual(shown);
   });
@@ -287,8 +287,8 @@ describe("a consultation", () => {
     const fields = "themes { title delegations { id } groups { bureauCount region { code } } }";
     const [facilitator, other] = await signIn(["facilitator-africa", "facilitator-americas"]);
     const africa = { title: "Training", delegations: null, groups: [{ bureauCount: 7, region: { code: "AFRICA" } }] };
-    expect(await read(facilitator!, consultationId, fields)).toEqual({ themes: [africa] });
-    for (const client of [other!, head]) expect(await read(client, consultationId, fields)).toEqual({ themes: [] });
+    for (const client of [facilitator!, other!, head])
+      expect(await read(client, consultationId, fields)).toEqual({ themes: [] });
     const { themes } = await read(secretariat, consultationId, "themes { id title delegations { id } }");
     expect(themes.map((theme: any) => [theme.title, theme.delegations.length])).toEqual([
       ["Training", 7],

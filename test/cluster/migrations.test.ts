@@ -10,6 +10,7 @@ import { buildConference, type TestConference } from "../support/conference.js";
 import type { Client } from "../support/client.js";
 import { emptyDatabase, type TestDatabase } from "../support/database.mjs";
 import { importEdition } from "../support/editions.js";
+import { importConsultation, KNOWN_ANSWERS } from "../support/consultation-world.js";
 import { goBack } from "../support/go-back.js";
 import { openBallot, openRoundTable } from "../support/open-round-table.js";
 import { openMeeting, rank, split } from "../support/split.js";
@@ -67,6 +68,26 @@ describe("migrations", () => {
     await goBack(app.config.databaseUrl!, "RetireOldNodes");
     await migrate(dataSourceOptions(app.config.databaseUrl!));
     expect(await answers()).toEqual(expected);
+    await app.close();
+  });
+
+  it("take from stored themes only a figure that gives answers away, and record a preview only after a close", async () => {
+    const app = await startApp();
+    await app.app.trail.stop(); // it would write while migrations are reverted
+    const future = { closesAt: "2999-01-01T00:00:00Z", themes: [], answers: [] };
+    for (const keys of [{ state: "PUBLISHED" }, {}, { ...future, state: "OPEN" }, { ...future, state: "PREPARED" }])
+      await importConsultation(app, KNOWN_ANSWERS, keys);
+    const themes = () => app.sql("SELECT title, groups FROM theme ORDER BY id");
+    const expected = await themes();
+    expect(expected).toContainEqual({ title: "Databases", groups: [{ regionId: null, bureauCount: 6 }] });
+    // Africa has no figure, so at most 4 of the 16 are African, and all 12 others have mentioned the theme.
+    await app.sql(`UPDATE theme SET groups = '[{"regionId": null, "bureauCount": 16}]' WHERE title = 'A rare wish'`);
+    await app.sql("UPDATE consultation SET has_regional_preview = true");
+    await goBack(app.config.databaseUrl!, "EndRegionalPreview");
+    await migrate(dataSourceOptions(app.config.databaseUrl!));
+    expect(await themes()).toEqual(expected);
+    const previews = await app.sql("SELECT has_regional_preview AS had FROM consultation ORDER BY id");
+    expect(previews.map(({ had }) => had)).toEqual([true, true, false, false]);
     await app.close();
   });
 

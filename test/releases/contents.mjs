@@ -74,7 +74,7 @@ const REGION = `query ($id: ID!) {
 const SECOND_CONFERENCE = `{
   conferences { nodes {
     seriesTitle bilateralArrangement { arranged requested isComplete } announcements { text endsWithSplit }
-    consultations { state hasRegionalPreview publishedFigures themes { title } }
+    consultations { state publishedFigures themes { title } }
     webhooks { url eventTypes deliveries(first: 10) { nodes { id eventType payload state } } }
     roundTables {
       code chairCalls { reason participation { displayName } }

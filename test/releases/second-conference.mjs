@@ -101,7 +101,7 @@ async function consult({ secretariat, heads, conferenceId, delegationIds }) {
   const draft = { conferenceId, expectedVersion: 0, title: "Harm", closesAt: "2036-05-01T00:00:00Z", questions };
   const { consultation } = await secretariat.mutate("prepareConsultation", draft, "consultation { id }");
   const consultationId = consultation.id;
-  await secretariat.mutate("openConsultation", { consultationId, expectedVersion: 1, hasRegionalPreview: false });
+  await secretariat.mutate("openConsultation", { consultationId, expectedVersion: 1 });
   for (const head of heads) {
     await head.mutate("saveAnswerPart", { consultationId, questionNumber: 1, expectedVersion: 0, choices: [1] });
     await head.mutate("submitAnswer", { consultationId, expectedVersion: 1 });

@@ -24,8 +24,9 @@ const totals = (regions: RegionAnswers[], isTheme: boolean, hasPreview: boolean)
         ),
       ]
     : totalFigures(regions, hasPreview);
-/** Of somebody who chairs all regions, and so knows more than any other chair. */
-const preview = (regions: RegionAnswers[]): unknown => regionalFigures(regions, ({ regionId }) => regionId !== null);
+/** What somebody who chaired all regions has seen of a stored consultation with `hasRegionalPreview`. */
+const preview = (regions: RegionAnswers[]): unknown =>
+  regionalFigures(regions).options.map((tally) => tally.regions.filter(({ regionId }) => regionId !== null));
 
 const VIEWS: Readonly<Record<string, View>> = {
   "regional figures": (regions) => regionalFigures(regions),

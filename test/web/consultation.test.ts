@@ -215,11 +215,8 @@ describeInBrowser("the consultation page", () => {
       await box(desk, "Theme 1").fill("Training");
       await desk.getByRole("checkbox", { name: "Training" }).check();
       const colleague = await conference.as("secretariat");
-      const { data } = await colleague.send(
-        `{ conference(id: "${conference.id}") { consultations { id version hasRegionalPreview } } }`,
-      );
-      const { id: consultationId, version: expectedVersion, hasRegionalPreview } = data.conference.consultations[0];
-      expect(hasRegionalPreview).toBe(false);
+      const { data } = await colleague.send(`{ conference(id: "${conference.id}") { consultations { id version } } }`);
+      const { id: consultationId, version: expectedVersion } = data.conference.consultations[0];
       await colleague.mutate("fileThemes", {
         consultationId,
         expectedVersion,
@@ -235,9 +232,7 @@ describeInBrowser("the consultation page", () => {
   }, 180_000);
 
   it("proposes totals, which readers get as bars without regions, and the secretariat keeps its view", async () => {
-    const { conferenceId, codes } = await importConsultation(environment.server, KNOWN_ANSWERS, {
-      hasRegionalPreview: false,
-    });
+    const { conferenceId, codes } = await importConsultation(environment.server, KNOWN_ANSWERS);
     const visit = visitor(conferenceId, codes);
     const desk = await visit("secretariat");
     await pressFilled(desk, "Publish the results …");

@@ -4,7 +4,7 @@ import { guard, inherited } from "../../platform/graphql/policy.js";
 import { smallRows } from "../../platform/graphql/row-budget.js";
 import { regionById } from "../../domain/conference/conference.loaders.js";
 import { Region } from "../../domain/conference/regions/region.entity.js";
-import { Consultation } from "./consultation.entity.js";
+import { Consultation, PublishedFigures } from "./consultation.entity.js";
 import * as load from "./consultation.loaders.js";
 import { type FigureAccess, figureAccess } from "./consultation.policy.js";
 import { answerCountsOf } from "./count-answers.js";
@@ -63,8 +63,7 @@ export class ConsultationTotalsResolver {
 
 /** Returns the groups of each option. */
 function groupsOf(regions: readonly RegionAnswers[], access: FigureAccess, consultation: Consultation): ThemeGroup[][] {
-  if (access.kind === "exact") return optionGroups(regions);
-  if (access.kind === "regions") return optionGroups(regions).map((groups) => groups.filter(access.isVisible));
+  if (access !== PublishedFigures.TOTALS) return optionGroups(regions);
   return totalFigures(regions, consultation.hasRegionalPreview).options.map(({ count, isExact }) =>
     isExact && count >= MIN_BUREAUS ? [{ regionId: null, bureauCount: count }] : [],
   );

@@ -40,7 +40,7 @@ registerEnumType(PublishedFigures, {
     },
     TOTALS: {
       description:
-        "Exact totals with the number of answers, and no regional figure. A question with fewer than 6 answers has no totals. If at most 2 answers differ from the others, there is only a lower bound. A theme needs 5 delegations. See also `Consultation.hasRegionalPreview`.",
+        "Exact totals with the number of answers, and no regional figure. A question with fewer than 6 answers has no totals. If at most 2 answers differ from the others, there is only a lower bound. A theme needs 5 delegations.",
     },
   },
 });
@@ -104,11 +104,11 @@ export class Consultation {
   @Column({ type: "text", default: PublishedFigures.REGIONS })
   figures!: PublishedFigures;
 
-  @Field(() => Boolean, {
-    description:
-      "Whether facilitators and vice-chairs see the figures of their region between the close and the publication. If so, TOTALS are only lower bounds where the difference could reveal a region that is small or nearly unanimous.",
-  })
-  @Column({ type: "boolean", default: true })
+  /**
+   * The record that chairs could see the figures of their region, as releases up to 0.6.0 allowed after the close. They could
+   * subtract these from TOTALS, which are therefore only lower bounds where the difference would reveal a region.
+   */
+  @Column({ type: "boolean", default: false })
   hasRegionalPreview!: boolean;
 
   @Field(() => Int, {

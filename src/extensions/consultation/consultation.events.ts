@@ -10,7 +10,7 @@ export type ConsultationPayload = { consultationId: string };
 export class ConsultationPreparedEvent extends DeclaredEvent<ConsultationPayload> {}
 
 @eventKind("CONSULTATION_OPENED")
-export class ConsultationOpenedEvent extends DeclaredEvent<ConsultationPayload & { hasRegionalPreview?: boolean }> {}
+export class ConsultationOpenedEvent extends DeclaredEvent<ConsultationPayload> {}
 
 @eventKind("CONSULTATION_EXTENDED")
 export class ConsultationExtendedEvent extends DeclaredEvent<ConsultationPayload> {}

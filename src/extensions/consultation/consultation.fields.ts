@@ -78,7 +78,7 @@ export class ConsultationResolver {
 
   @FieldResolver(() => [BureauAnswer], {
     description:
-      "The submitted answers in the order of the delegations. Empty for everybody but the secretariat, and before the close also for the secretariat: a growing number would show who has just answered.",
+      "The submitted answers in the order of the delegations. Empty for API tokens and everybody else but the secretariat, and before the close also for the secretariat: a growing number would show who has just answered.",
   })
   async answers(@Root() consultation: Consultation, @Ctx() context: Context): Promise<BureauAnswer[]> {
     return (await mayReadAnswers(context, consultation)) ? context.load(load.submittedAnswersOf, consultation.id) : [];
@@ -86,7 +86,7 @@ export class ConsultationResolver {
 
   @FieldResolver(() => [Theme], {
     description:
-      "The themes that the secretariat found in the answers. Before they are published, facilitators and vice-chairs see those of their region (`hasRegionalPreview`), and other participants none.",
+      "The themes that the secretariat found in the answers. Others, and all API tokens, see none before they are published.",
   })
   themes(@Root() consultation: Consultation, @Ctx() context: Context): Promise<Theme[]> {
     return visibleThemes(context, consultation);
@@ -130,7 +130,7 @@ export class ThemeResolver {
   @guard(mayReadMentions)
   @FieldResolver(() => [Delegation], {
     nullable: true,
-    description: "The bureaus that mentioned the theme; null unless the viewer belongs to the secretariat.",
+    description: "The bureaus that mentioned the theme; null unless the viewer is a person of the secretariat.",
   })
   async delegations(@Root() { id }: Theme, @Ctx() context: Context): Promise<Delegation[]> {
     const mentions = await context.load(load.mentionsOf, id);

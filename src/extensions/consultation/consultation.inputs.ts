@@ -67,13 +67,6 @@ export class OpenConsultationInput {
 
   @Field(() => Int, { description: SEEN_VERSION })
   expectedVersion!: number;
-
-  @Field(() => Boolean, {
-    nullable: true,
-    description:
-      "Sets `Consultation.hasRegionalPreview`, which is true unless a conference file says otherwise. Send false if you may want to publish TOTALS.",
-  })
-  hasRegionalPreview?: boolean | null;
 }
 
 @InputType({ description: "Input for giving the bureaus more time to answer a consultation." })

@@ -3,14 +3,12 @@ import type { Policy } from "../../platform/graphql/policy.js";
 import { participationIn } from "../../domain/conference/conference.loaders.js";
 import { mayManage } from "../../domain/conference/conference.policy.js";
 import { delegateOf } from "../../domain/conference/delegations/delegation.policy.js";
-import { viewerOf } from "../../domain/identity/viewer.policy.js";
-import { roundTablesChairedBy } from "../../domain/round-table/round-table.loaders.js";
 import type { BureauAnswer } from "./bureau-answer.entity.js";
 import { type Consultation, ConsultationState, PublishedFigures } from "./consultation.entity.js";
 import * as load from "./consultation.loaders.js";
 import { answerCountsOf } from "./count-answers.js";
 import { optionGroups } from "./theme-groups.rules.js";
-import type { Theme, ThemeGroup } from "./theme.entity.js";
+import type { Theme } from "./theme.entity.js";
 
 const { PREPARED, CLOSED, PUBLISHED } = ConsultationState;
 
@@ -22,11 +20,12 @@ export async function mayReadConsultation(context: Context, { id, conferenceId }
 }
 
 /**
- * Whether the secretariat may see the submitted answers. Before the close it may not, because their number alone would show who
- * has just answered.
+ * Whether the viewer may see the submitted answers: the people of the secretariat, and no API token. Before the close nobody may,
+ * because their number alone would show who has just answered.
  */
 export async function mayReadAnswers(context: Context, { id, conferenceId }: Consultation): Promise<boolean> {
-  if (!mayManage(await participationIn(context, conferenceId))) return false;
+  const participation = await participationIn(context, conferenceId);
+  if (!mayManage(participation) || participation.apiTokenId !== null) return false;
   const state = await context.load(load.consultationStates, id);
   return state === CLOSED || state === PUBLISHED;
 }
@@ -40,53 +39,28 @@ export async function mayReadAnswer(context: Context, answer: BureauAnswer): Pro
 }
 
 /** Which figures a viewer gets. */
-export type FigureAccess =
-  | { readonly kind: "exact" }
-  | { readonly kind: "totals" }
-  | { readonly kind: "regions"; readonly isVisible: (group: ThemeGroup) => boolean };
+export type FigureAccess = PublishedFigures | "EXACT";
 
 /**
- * Returns which figures the viewer gets; null if none. The secretariat has exact ones from the close on, or on request those of
- * other readers. Everybody else has the published ones, and before that at most those of the regions that they chair.
+ * Returns which figures the viewer gets; null if none. Who may read the answers has exact ones, or on request those of other
+ * readers. Everybody else has the published ones.
  */
 export async function figureAccess(
   context: Context,
   consultation: Consultation,
   publishedAs?: PublishedFigures | null,
 ): Promise<FigureAccess | null> {
-  if (await mayReadAnswers(context, consultation)) return publishedAs ? PUBLIC[publishedAs] : { kind: "exact" };
+  if (await mayReadAnswers(context, consultation)) return publishedAs ?? "EXACT";
   // The row decides, and not the state, which is read later: a publication in between would meet the default of `figures`.
-  if (consultation.publishedAt !== null) return PUBLIC[consultation.figures];
-  if (!consultation.hasRegionalPreview) return null;
-  if ((await context.load(load.consultationStates, consultation.id)) !== CLOSED) return null;
-  const chaired = await context.load(roundTablesChairedBy, viewerOf(context).accountId);
-  const regionIds = chaired.flatMap(({ conferenceId, regionId }) =>
-    conferenceId === consultation.conferenceId ? (regionId ?? []) : [],
-  );
-  if (regionIds.length === 0) return null;
-  return { kind: "regions", isVisible: ({ regionId }) => regionId !== null && regionIds.includes(regionId) };
+  return consultation.publishedAt === null ? null : consultation.figures;
 }
 
-const PUBLIC: Readonly<Record<PublishedFigures, FigureAccess>> = {
-  REGIONS: { kind: "regions", isVisible: () => true },
-  TOTALS: { kind: "totals" },
-};
-
-/**
- * Returns the themes that the viewer may see, with the groups that the viewer may see. Themes without such a group are shown only
- * to the secretariat.
- */
+/** Returns the themes that the viewer may see. Those without a group are shown only to the secretariat. */
 export async function visibleThemes(context: Context, consultation: Consultation): Promise<Theme[]> {
   const access = await figureAccess(context, consultation);
   if (access === null) return [];
   const themes = await context.load(load.themesOf, consultation.id);
-  if (access.kind !== "exact")
-    return themes
-      .map((theme) => ({
-        ...theme,
-        groups: theme.groups.filter((group) => access.kind === "totals" || access.isVisible(group)),
-      }))
-      .filter(({ groups }) => groups.length > 0);
+  if (access !== "EXACT") return themes.filter(({ groups }) => groups.length > 0);
   if (consultation.figures === PublishedFigures.REGIONS) return themes;
   // The totals have replaced the stored groups, and the secretariat keeps its regions.
   const counts = await context.load(answerCountsOf, consultation.id);

@@ -71,22 +71,18 @@ export class ConsultationService {
     return this.transactions.run(viewer, async (tx) => {
       const access = await lockAsSecretariat(tx, viewer, consultationId, "Opening a consultation");
       const { consultation, state } = access;
-      const hasRegionalPreview = input.hasRegionalPreview ?? consultation.hasRegionalPreview;
-      if (state === OPEN && hasRegionalPreview === consultation.hasRegionalPreview) return consultation;
+      if (state === OPEN) return consultation;
       requireState(access, PREPARED);
       requireVersion(consultation, expectedVersion);
       const [, opened]: [unknown, number] = await tx.query(
-        `UPDATE consultation SET opened_at = clock_timestamp(), has_regional_preview = $2
-         WHERE id = $1 AND closes_at > clock_timestamp()`,
-        [consultation.id, hasRegionalPreview],
+        "UPDATE consultation SET opened_at = clock_timestamp() WHERE id = $1 AND closes_at > clock_timestamp()",
+        [consultation.id],
       );
       if (opened === 0)
         refuseState("CONSULTATION_STATE", state, "The closing time has passed. Choose a later one first.", [
           consultation,
         ]);
-      const { id, conferenceId } = consultation;
-      tx.publish(ConsultationOpenedEvent, conferenceId, { consultationId: id, hasRegionalPreview });
-      return tx.findOneByOrFail(Consultation, { id });
+      return publishStep(tx, consultation, ConsultationOpenedEvent);
     });
   }
 

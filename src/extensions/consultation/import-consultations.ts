@@ -29,8 +29,8 @@ export async function importConsultations(
     id: uuidv7(),
     times: timesOf(consultation),
     figures: PublishedFigures[consultation.publishedFigures ?? "REGIONS"],
-    // Nobody has had a preview of what is imported as published.
-    hasRegionalPreview: consultation.hasRegionalPreview ?? consultation.state !== "PUBLISHED",
+    // There were no figures to see before the close.
+    hasRegionalPreview: consultation.hasRegionalPreview === true && isClosed(consultation),
     consultation,
   }));
   await insertInBatches(
@@ -65,20 +65,23 @@ interface ConsultationToImport {
   readonly path: Path;
   readonly id: string;
   readonly times: ReturnType<typeof timesOf>;
-  readonly consultation: ConferenceFile["consultations"][number];
+  readonly consultation: FileConsultation;
 }
+
+type FileConsultation = ConferenceFile["consultations"][number];
+
+const isClosed = ({ state }: Pick<FileConsultation, "state">): boolean => state === "CLOSED" || state === "PUBLISHED";
 
 /**
  * Returns when the steps of a consultation took place. The file has only the closing time, so the others count as done now, or at
  * the closing time if it has passed. A CLOSED consultation closes now at the latest.
  */
-function timesOf({ state, closesAt }: ConferenceFile["consultations"][number]) {
+function timesOf({ state, closesAt }: FileConsultation) {
   const closing = new Date(closesAt);
   const nowOrClosing = (): string => `LEAST(now(), '${closing.toISOString()}')`;
-  const isClosed = state === "CLOSED" || state === "PUBLISHED";
   return {
     openedAt: state === "PREPARED" ? null : nowOrClosing,
-    closesAt: isClosed ? nowOrClosing : closing,
+    closesAt: isClosed({ state }) ? nowOrClosing : closing,
     publishedAt: state === "PUBLISHED" ? () => "now()" : null,
   };
 }

@@ -28,7 +28,7 @@ export class ConsultationResultsResolver {
   @FieldResolver(() => ConsultationResults, {
     nullable: true,
     description:
-      "The figures for all questions and themes; null while the viewer may see none. From the close on, the secretariat gets exact figures with their regions. Others get what `publishedFigures` says, and before that at most the region that they chair (`hasRegionalPreview`).",
+      "The figures for all questions and themes; null while the viewer may see none. From the close on, the secretariat gets exact figures with their regions. Others, and all API tokens, get what `publishedFigures` says.",
   })
   async results(
     @Root() consultation: Consultation,
@@ -67,9 +67,9 @@ export class RegionTallyResolver {
 }
 
 function figuresOf(regions: readonly RegionAnswers[], access: FigureAccess, consultation: Consultation): Figures {
-  if (access.kind === "exact") return exactFigures(regions);
-  if (access.kind === "totals") return totalFigures(regions, consultation.hasRegionalPreview);
-  return regionalFigures(regions, access.isVisible);
+  if (access === "EXACT") return exactFigures(regions);
+  if (access === PublishedFigures.TOTALS) return totalFigures(regions, consultation.hasRegionalPreview);
+  return regionalFigures(regions);
 }
 
 function mentionsOf(
@@ -78,7 +78,7 @@ function mentionsOf(
   access: FigureAccess,
   consultation: Consultation,
 ): DelegationTally | null {
-  if (access.kind === "exact") return exactFigures(regions).options[0] ?? { count: 0, isExact: true, regions: [] };
-  if (access.kind === "totals") return totalMentions(regions, consultation.hasRegionalPreview);
+  if (access === "EXACT") return exactFigures(regions).options[0] ?? { count: 0, isExact: true, regions: [] };
+  if (access === PublishedFigures.TOTALS) return totalMentions(regions, consultation.hasRegionalPreview);
   return groups.length > 0 ? sumOfGroups(groups) : null;
 }

@@ -7,7 +7,7 @@ import { Theme } from "./theme.entity.js";
 
 /**
  * Stores the groups of the themes as they are published. Agenda items, tables of priorities and the file of the next edition read
- * them without asking who the viewer is. Regional ones are computed again, because an earlier release may have filed the themes.
+ * them without asking who the viewer is.
  */
 export async function storePublishedGroups(
   tx: EntityManager,

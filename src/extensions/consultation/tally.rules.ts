@@ -33,11 +33,8 @@ export function exactFigures(regions: readonly RegionAnswers[]): Figures {
 }
 
 /** What readers see of REGIONS: the groups that are large enough, and their sum as a lower bound. */
-export function regionalFigures(
-  regions: readonly RegionAnswers[],
-  isVisible: (group: ThemeGroup) => boolean = () => true,
-): Figures {
-  return { answerCount: null, options: optionGroups(regions).map((groups) => sumOfGroups(groups.filter(isVisible))) };
+export function regionalFigures(regions: readonly RegionAnswers[]): Figures {
+  return { answerCount: null, options: optionGroups(regions).map(sumOfGroups) };
 }
 
 export function sumOfGroups(groups: readonly ThemeGroup[]): DelegationTally {

@@ -47,7 +47,7 @@ export class Theme {
   // reveal what single bureaus answered.
   @Field(() => [ThemeGroup], {
     description:
-      "How many bureaus of each region mentioned the theme. A group is missing if fewer than 5 of its bureaus mentioned the theme, or if fewer than 5 did not. Before the themes are published, a facilitator sees only the region of the own round table. If TOTALS were published, there is one group without a region, which can be a lower bound (`Consultation.results` tells); only the secretariat still gets the regions, from `Consultation.themes`.",
+      "How many bureaus of each region mentioned the theme. A group is missing if fewer than 5 of its bureaus mentioned the theme, or if fewer than 5 did not. If TOTALS were published, there is one group without a region, which can be a lower bound (`Consultation.results` tells); only the secretariat still gets the regions, from `Consultation.themes`.",
   })
   @Column({ type: "jsonb" })
   groups!: ThemeGroup[];

@@ -21,10 +21,7 @@ import type { FileThemesInput, ThemeInput } from "./theme.inputs.js";
 export class ThemeService {
   constructor(private readonly transactions: Transactions) {}
 
-  /**
-   * Replaces all themes with the bureaus that mentioned them. If themes were filed one bureau at a time, a facilitator could see
-   * which numbers change together.
-   */
+  /** Replaces all themes with the bureaus that mentioned them. */
   file(viewer: Viewer, input: FileThemesInput): Promise<Consultation> {
     const { expectedVersion } = input;
     return this.transactions.run(viewer, async (tx) => {

@@ -130,7 +130,7 @@ export const KEY_DESCRIPTIONS: Readonly<Record<string, Readonly<Record<string, s
     state:
       "Only the secretariat sees a `PREPARED` one. Delegations can answer an `OPEN` one until `closesAt`. Everybody sees the themes of a `PUBLISHED` one.",
     hasRegionalPreview:
-      "Whether chairs see the figures of their region between the close and the publication. Without it they do, unless it is imported as `PUBLISHED`.",
+      "Only counts for `CLOSED` and `PUBLISHED`: chairs already know the figures of their region, so totals are lower bounds where the difference would reveal answers. It shows nobody a figure.",
     publishedFigures: "Only for `PUBLISHED`: what everybody outside the secretariat gets. Without it, `REGIONS`.",
     "questions.text": "In at least one working language.",
     "questions.options": "`CHOICE` and `RANK` need at least two. `SCALE` needs two: the labels of 1 and 5.",

@@ -79,7 +79,7 @@ function Outcome({ consultation, isMember }: { readonly consultation: Consultati
   const { state, questions, results } = consultation;
   return (
     <>
-      {state === "CLOSED" && <p>{t(results ? "consultation.preview" : "consultation.awaited")}</p>}
+      {state === "CLOSED" && <p>{t("consultation.awaited")}</p>}
       {results && <Results questions={questions} figures={results} />}
       {results && <PrintButton />}
       {isMember && <PastAnswer consultation={consultation} />}

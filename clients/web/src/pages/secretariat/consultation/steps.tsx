@@ -33,8 +33,7 @@ export function Prepared({ conference, consultation, step, isNext, onStep, reloa
   const open = useAction(SecretariatOpenConsultationDocument);
   if (step === "edit")
     return <PrepareForm conference={conference} consultationId={consultationId} onClose={() => onStep(null)} />;
-  // With a preview, chairs would know regional figures before the secretariat has chosen what to publish.
-  const input = { consultationId, expectedVersion, hasRegionalPreview: false };
+  const input = { consultationId, expectedVersion };
   const finish = (outcome: Outcome<unknown> | null): void => (outcome?.kind === "done" ? onStep(null) : reload());
   return (
     <>
