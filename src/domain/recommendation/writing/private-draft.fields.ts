@@ -10,7 +10,7 @@ import { ParagraphKind, ParagraphLevel } from "../paragraphs/paragraph.enums.js"
 import { joinText, type ParagraphContent } from "../paragraphs.rules.js";
 import { PrivateDraft } from "./private-draft.entity.js";
 import { loadDraftVersion, loadOwnDraft, privateDraftsAt } from "./private-draft.loaders.js";
-import { isOwnDraft } from "./private-draft.policy.js";
+import { mayReadDraft } from "./private-draft.policy.js";
 
 @ObjectType({ description: "A paragraph of a private draft." })
 @guard(inherited)
@@ -47,7 +47,8 @@ export class PrivateDraftResolver {
   ): Promise<PrivateDraft[]> {
     const admission = isUuid(roundTableId) ? await admissionOf(context, roundTableId.toLowerCase()) : null;
     const drafts = admission ? await context.load(privateDraftsAt, admission.roundTableId) : [];
-    return drafts.filter((draft) => isOwnDraft(admission, draft));
+    const isReadable = await Promise.all(drafts.map((draft) => mayReadDraft(context, draft)));
+    return drafts.filter((_, index) => isReadable[index]);
   }
 
   @FieldResolver(() => Boolean, { description: "Whether it belongs to the staff, and will be a chair's text." })

@@ -9,6 +9,7 @@ export function isOwnDraft(admission: Admission | null, { delegationId }: Pick<P
   return !admission.isSecretariat && admission.seat?.delegationId === delegationId;
 }
 
+/** An API token reads no draft, although it has the role of the secretariat. */
 export async function mayReadDraft(context: Context, draft: PrivateDraft): Promise<boolean> {
-  return isOwnDraft(await admissionOf(context, draft.roundTableId), draft);
+  return !context.principal?.apiToken && isOwnDraft(await admissionOf(context, draft.roundTableId), draft);
 }
