@@ -1,6 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
 import type { Client } from "../support/client.js";
-import { prepareConsultation } from "../support/consultation.js";
 import { consultationFile, importConsultation, KNOWN_ANSWERS } from "../support/consultation-world.js";
 import { downloadRows } from "../support/files.js";
 import { expectSuccess } from "../support/presentation.js";
@@ -51,11 +50,11 @@ describe("the figures of a consultation", () => {
   ])(
     "are published once as %s, and the secretariat keeps its exact view and file",
     async (figures, expected, other) => {
-      const { consultationId, as } = await importConsultation(server, KNOWN_ANSWERS, { hasRegionalPreview: false });
+      const { conferenceId, consultationId, as } = await importConsultation(server, KNOWN_ANSWERS);
       const [secretariat, chair, head] = [await as("secretariat"), await as("facilitator-africa"), await as("head-fr")];
       const everything = async (): Promise<unknown> => [
         await read(secretariat, consultationId, `results { ${RESULTS} } ${GROUPS} answers { parts { text } }`),
-        await downloadRows(secretariat, "consultation", consultationId),
+        await downloadRows(secretariat, "internal-consultation", consultationId),
       ];
       const before = await everything();
       expect(await summary(secretariat, consultationId)).toEqual([
@@ -69,12 +68,12 @@ describe("the figures of a consultation", () => {
       expect(await summary(secretariat, consultationId, `results(publishedAs: ${figures ?? "REGIONS"})`)).toEqual(
         expected,
       );
-      expect(await read(chair, consultationId, `publishedFigures results { answerCount } ${GROUPS}`)).toEqual({
-        publishedFigures: null,
-        results: null,
-        totals: [],
-        themes: [],
-      });
+      const { token } = await secretariat.mutate("createApiToken", { conferenceId, name: "Results board" }, "token");
+      const program = server.client(token);
+      const early = `publishedFigures results(publishedAs: TOTALS) { answerCount } ${GROUPS} answers { id }`;
+      const nothing = { publishedFigures: null, results: null, totals: [], themes: [], answers: [] };
+      for (const reader of [chair, program]) expect(await read(reader, consultationId, early)).toEqual(nothing);
+      expect(await downloadRows(secretariat, "consultation", consultationId)).toEqual([]);
 
       const input = { consultationId, expectedVersion: 1, figures };
       await expectSuccess(secretariat.mutate("publishThemes", input));
@@ -83,9 +82,13 @@ describe("the figures of a consultation", () => {
         reason: "CONSULTATION_STATE",
       });
       expect(await everything()).toEqual(before);
-      for (const reader of [chair, head])
+      for (const reader of [chair, head, program])
         for (const field of ["results", `results(publishedAs: ${other})`])
           expect(await summary(reader, consultationId, field)).toEqual(expected);
+      const published = await downloadRows(chair, "internal-consultation", consultationId);
+      expect(published.map(({ record }: any) => record)).toEqual(expect.arrayContaining(["TOTAL", "THEME"]));
+      for (const reader of [secretariat, head, program])
+        expect(await downloadRows(reader, "consultation", consultationId)).toEqual(published);
       expect(await read(head, consultationId, "publishedFigures")).toEqual({ publishedFigures: figures ?? "REGIONS" });
       const events = await server.sql("SELECT body::text AS event FROM live_event WHERE strpos(body::text, $1) > 0", [
         consultationId,
@@ -94,59 +97,48 @@ describe("the figures of a consultation", () => {
     },
   );
 
-  it("are in the files with their number of answers, and with the names of regions only for the secretariat", async () => {
+  it("are in the files with their number of answers, and with the names of regions only in the secretariat's internal one", async () => {
     const keys = { state: "PUBLISHED", publishedFigures: "TOTALS" };
     const { consultationId, as } = await importConsultation(server, KNOWN_ANSWERS, keys);
-    const rowsFor = async (ref: string): Promise<string[]> =>
-      (await downloadRows(await as(ref), "consultation", consultationId))
+    const rowsFor = async (kind: string): Promise<string[]> =>
+      (await downloadRows(await as("secretariat"), kind, consultationId))
         .filter(
           (row: any) =>
             row.record !== "ANSWER" &&
             (row.text === "Training" || row.text === "Yearly" || (row.question_number === "2" && !row.option)),
         )
         .map((row: any) => [row.record, row.region_name, row.bureau_count, row.is_exact].filter(Boolean).join(" "));
-    expect(await rowsFor("facilitator-africa")).toEqual([
+    expect(await rowsFor("consultation")).toEqual([
       "TOTAL 15",
       "THEME 15",
       "ANSWER_COUNT 32 true",
       "OPTION_COUNT 15 true",
       "THEME_COUNT 15 true",
     ]);
-    expect(await rowsFor("secretariat")).toEqual(
+    expect(await rowsFor("internal-consultation")).toEqual(
       expect.arrayContaining(["TOTAL Africa 12", "OPTION_COUNT 15 true", "REGION_OPTION_COUNT Europe 3 true"]),
     );
   });
 
-  it("are only lower bounds as TOTALS where a chair could subtract a preview and learn what all others said", async () => {
-    const alike = Object.fromEntries(
-      ["FR", "DE", "ES"].map((country) => [country, { ...KNOWN_ANSWERS[country]!, choice: 2 }]),
-    );
-    const { consultationId, as } = await importConsultation(server, { ...KNOWN_ANSWERS, ...alike });
-    const chair = await as("facilitator-africa");
-    expect(await summary(chair, consultationId)).toEqual(REGIONS.slice(0, 4));
-    await expectSuccess(
-      (await as("secretariat")).mutate("publishThemes", { consultationId, expectedVersion: 1, figures: "TOTALS" }),
-    );
-    expect(await summary(chair, consultationId)).toEqual([32, "≥12", "≥0", "Training: 15", "Databases: 6"]);
-  });
-
-  it("have a preview unless the consultation is opened without one", async () => {
-    const { conferenceId, as } = await importConsultation(server, {});
-    const secretariat = await as("secretariat");
-    for (const hasRegionalPreview of [undefined, false]) {
-      const input = { consultationId: await prepareConsultation(secretariat, conferenceId), expectedVersion: 1 };
-      const open = (value?: boolean): Promise<any> =>
-        secretariat.mutate(
-          "openConsultation",
-          { ...input, hasRegionalPreview: value },
-          "consultation { hasRegionalPreview }",
-        );
-      const stored = hasRegionalPreview ?? true;
-      expect((await open(hasRegionalPreview)).consultation).toEqual({ hasRegionalPreview: stored });
-      expect((await open()).consultation).toEqual({ hasRegionalPreview: stored });
-      expect(await open(!stored)).toMatchObject({ reason: "CONSULTATION_STATE" });
-    }
-  });
+  it.each([
+    [true, ["≥12", "≥0"]],
+    [undefined, ["12", "20"]],
+  ])(
+    "reach no chair early, and are coarse only if chairs knew their region (%s)",
+    async (hasRegionalPreview, shown) => {
+      const alike = Object.fromEntries(
+        ["FR", "DE", "ES"].map((country) => [country, { ...KNOWN_ANSWERS[country]!, choice: 2 }]),
+      );
+      const answers = { ...KNOWN_ANSWERS, ...alike };
+      const { consultationId, as } = await importConsultation(server, answers, { hasRegionalPreview });
+      const chair = await as("facilitator-africa");
+      expect(await summary(chair, consultationId)).toBeNull();
+      await expectSuccess(
+        (await as("secretariat")).mutate("publishThemes", { consultationId, expectedVersion: 1, figures: "TOTALS" }),
+      );
+      expect(await summary(chair, consultationId)).toEqual([32, ...shown, "Training: 15", "Databases: 6"]);
+    },
+  );
 
   it("cannot be named in the file of a consultation that is not published", async () => {
     const file = JSON.stringify(consultationFile({}, { publishedFigures: "TOTALS" }, "EARLY"));

@@ -31,6 +31,7 @@ const READERS = [
   "facilitator-plenary",
   "rapporteur-europe",
   "observer-americas",
+  "API token",
 ];
 
 /**
@@ -62,12 +63,11 @@ describe("what a reader outside the secretariat gets of a consultation", () => {
   const everybody = COUNTRIES.filter((country) => !OWN.includes(country));
   const outsideAfrica = everybody.filter((country) => !REGIONS.AFRICA.includes(country));
   it.each([
-    ["TOTALS", false, "all regions", everybody],
-    ["TOTALS", true, "a small region and another", outsideAfrica],
-    [undefined, true, "a small region and another", outsideAfrica],
+    ["TOTALS", "all regions", everybody],
+    ["REGIONS", "a small region and another", outsideAfrica],
   ])(
-    "is the same with %s (preview: %s) if %s exchange answers",
-    async (figures, hasRegionalPreview, _who, exchanging) => {
+    "is the same with %s if %s exchange answers",
+    async (figures, _who, exchanging) => {
       const answers = randomAnswers();
       // Each takes the answer of a later one, so the small group, which is last, takes those of another region.
       const step = random.int(2, exchanging.length - 2);
@@ -75,8 +75,8 @@ describe("what a reader outside the secretariat gets of a consultation", () => {
         country,
         answers[exchanging[(index + step) % exchanging.length]!],
       ]);
-      const one = await play(answers, figures, hasRegionalPreview);
-      const other = await play({ ...answers, ...Object.fromEntries(moved) }, figures, hasRegionalPreview);
+      const one = await play(answers, figures);
+      const other = await play({ ...answers, ...Object.fromEntries(moved) }, figures);
       expect(other.secretariat).not.toEqual(one.secretariat);
       for (const ref of READERS) expect({ [ref]: other[ref] }).toEqual({ [ref]: one[ref] });
       expect(JSON.stringify(one["head-ca"])).toMatch(/"sources":\[\{.*Training.*"theme":\{.*Training/);
@@ -85,14 +85,15 @@ describe("what a reader outside the secretariat gets of a consultation", () => {
   );
 
   /** Returns what each person reads after the close, and after the themes were published and used. */
-  async function play(answers: Answers, figures: string | undefined, hasRegionalPreview: boolean) {
-    const { conferenceId, consultationId, as } = await importConsultation(server, answers, { hasRegionalPreview });
+  async function play(answers: Answers, figures: string) {
+    const { conferenceId, consultationId, as } = await importConsultation(server, answers);
     const refs = ["secretariat", ...READERS];
-    const clients = await Promise.all(refs.map(as));
+    const secretariat = await as("secretariat");
+    const { token } = await secretariat.mutate("createApiToken", { conferenceId, name: "Results board" }, "token");
+    const clients = await Promise.all(refs.map((ref) => (ref === "API token" ? server.client(token) : as(ref))));
     const readAll = (): Promise<unknown[]> =>
       Promise.all(clients.map((client) => readEverything(client, conferenceId)));
     const closed = await readAll();
-    const secretariat = clients[0]!;
     const input = { consultationId, expectedVersion: 1, figures };
     const { consultation } = await expectSuccess(
       secretariat.mutate("publishThemes", input, "consultation { themes { id } }"),
@@ -130,10 +131,10 @@ async function readEverything(client: Client, conferenceId: string): Promise<unk
   const values = await Promise.all(fields.map((field) => read(`consultations { ${field} }`)));
   const theme = selectAll("Theme", []);
   const uses = await read(`roundTables { agendaItems { sources ${theme} } priorityTable { rows { theme ${theme} } } }`);
-  const { consultations } = await read("consultations { files { path } }");
+  const { consultations } = await read("consultations { id }");
   const files = await Promise.all(
-    consultations[0].files.map(async ({ path }: any) => {
-      const response = await download(client, path);
+    ["consultation", "internal-consultation"].map(async (kind) => {
+      const response = await download(client, `/files/${kind}/${consultations[0].id}/en.csv`);
       expect(response.status).toBe(200);
       return response.text();
     }),

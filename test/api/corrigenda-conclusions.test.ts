@@ -100,7 +100,7 @@ it("has them in the CSV files", async () => {
   const record = await downloadRows(zambia, "summary-record", africa.id);
   expect(record.find((row: any) => row.record === "CORRIGENDUM").text).toContain("corrects the French text");
   await planAction(zambia, textId, "Reply.");
-  expect(await downloadRows(zambia, "follow-up", conference.id)).toMatchObject([{ title: "Answers" }]);
+  expect(await downloadRows(zambia, "internal-follow-up", conference.id)).toMatchObject([{ title: "Answers" }]);
 });
 
 it("finds the corrected words, and no longer those that they replace", async () => {

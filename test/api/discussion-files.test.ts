@@ -82,8 +82,10 @@ describe("the report of a breakout", () => {
 describe("the comments on a text as a file", () => {
   it("has the threads in the order of the text, and only the words that the viewer may read", async () => {
     const { id, paragraphIds } = await proposeText(zambia, table.agendaItemId);
-    const filesOf = async (client: Client) =>
-      (await recommendationOf(client, id, "commentFiles { path }")).commentFiles;
+    const filesOf = async (client: Client): Promise<any[]> =>
+      Object.values(
+        await recommendationOf(client, id, "commentFiles { kind path } internalFiles { kind path }"),
+      ).flat();
     const post = async (client: Client, body: string, more = {}): Promise<string> => {
       const input = { recommendationId: id, body, audience: "BODY", ...more };
       return (await expectSuccess(client.mutate("postComment", input, "comment { id }"))).comment.id;
@@ -91,6 +93,7 @@ describe("the comments on a text as a file", () => {
     const quoted = { paragraphId: paragraphIds[3], quote: "every year", locale: "EN" };
     const first = await post(kenya, "Too seldom.", quoted);
     expect(await filesOf(viewers.as.observer)).toEqual([]);
+    expect(new Set((await filesOf(zambia)).map(({ kind }) => kind))).toEqual(new Set(["INTERNAL_COMMENTS"]));
     await post(chair, "@all نعم، هذا صحيح.", { parentId: first });
     await expectSuccess(zambia.mutate("supportComment", { commentId: first, isSupported: true }));
     await expectSuccess(chair.mutate("resolveComment", { commentId: first }));
@@ -104,7 +107,7 @@ describe("the comments on a text as a file", () => {
     await post(zambia, "A good text.", { audience: "PUBLIC" });
     await agree(chair, await replaceWords(kenya, id, "every year", "monthly"));
 
-    const rows = await downloadRows(zambia, "comments", id);
+    const rows = await downloadRows(zambia, "internal-comments", id);
     const columns = ["record", "thread", "paragraph", "quote", "is_quote_gone", "delegation", "author", "text"];
     expect(cells(rows, ...columns, "supporters")).toEqual([
       "COMMENT/1////Zambia//A good text./",
@@ -114,10 +117,13 @@ describe("the comments on a text as a file", () => {
       "REPLY/3/2////Facilitator africa/'@all نعم، هذا صحيح./",
     ]);
     expect(rows.map((row: any) => row.resolved_at !== "")).toEqual([false, false, false, true, true]);
-    const words = await wordsOf(zambia, "comments", id, "fr");
+    const words = await wordsOf(zambia, "internal-comments", id, "fr");
     expect(words).toContain("Sur le paragraphe 2\nInvites member countries to share their experience monthly.");
     expect(words).not.toMatch(/Regretted|Erased|erased/);
-    expect(cells(await downloadRows(viewers.as.observer, "comments", id), "text")).toEqual(["A good text."]);
+    const forObserver = await downloadRows(viewers.as.observer, "internal-comments", id);
+    expect(cells(forObserver, "text")).toEqual(["A good text."]);
+    for (const reader of [viewers.as.observer, zambia, chair])
+      expect(await downloadRows(reader, "comments", id)).toEqual(forObserver);
     for (const { path } of await filesOf(zambia)) expect((await download(zambia, path)).status).toBe(200);
     for (const person of outsiders) expect(await downloadRows(viewers.as[person], "comments", id)).toBeNull();
 

@@ -3,7 +3,8 @@ import { agree, arrange, saveSittings, slotAt } from "../support/bilaterals.js";
 import { agendaItemIds } from "../support/breakout.js";
 import type { Client } from "../support/client.js";
 import { buildConference } from "../support/conference.js";
-import { docxParagraphs } from "../support/file-contents.js";
+import { delegationsOf } from "../support/delegations.js";
+import { docxFooter, docxParagraphs } from "../support/file-contents.js";
 import { download } from "../support/files.js";
 import { openPresentation } from "../support/presentation.js";
 import { useServer } from "../support/server.js";
@@ -43,7 +44,8 @@ describe("the programme with its speakers", () => {
     for (const person of participants) {
       const client = viewers.as[person];
       const conference = await read(client, "conference", id, fields);
-      const words = await wordsOf(client, id);
+      const words = await wordsOf(client, id, "en", "internal-programme");
+      expect(await wordsOf(client, id)).not.toMatch(/CANARY|Room \d|Africa|Americas/);
       const sum = (field: string): number => conference.roundTables.reduce((all, table) => all + table[field], 0);
       const isAdmitted = admitted.includes(person);
       expect({
@@ -70,7 +72,9 @@ describe("the programme with its speakers", () => {
     const { id } = viewers.conference;
     const { delegate } = viewers.as;
     expect(await wordsOf(delegate, id)).toMatch(/Tuesday,? 9 April 2019\n09:00–10:00 · Opening ceremony\nMain hall\n/);
-    expect(await wordsOf(delegate, id, "fr")).toMatch(/mardi 9 avril 2019[^]*CANARY résumé\nIntervenants/);
+    expect(await wordsOf(delegate, id, "fr", "internal-programme")).toMatch(
+      /mardi 9 avril 2019[^]*CANARY résumé\nIntervenants/,
+    );
     for (const locale of ["AR", "EN", "ES", "FR"]) {
       const { programmeFiles } = await read(
         delegate,
@@ -135,6 +139,25 @@ it("the programme of a planned conference loses no item, whatever sittings its r
   expect(await wordsOf(secretariat, roundTableId, "en", "report")).toMatch(/Presentations\nBiometrics\n/);
 });
 
+it("the programme leaves out a panel at which some member has no seat, and the internal one says what it is", async () => {
+  const conference = await buildConference(server, { africanDelegations: 2, organisation: "An observer" });
+  const secretariat = await conference.as("secretariat");
+  const conferenceId = conference.id;
+  const delegationIds = [(await delegationsOf(secretariat, conference)).get("zm")!.id];
+  await change(secretariat, "createRoundTable", { conferenceId, title: "Open panel" });
+  await change(secretariat, "createRoundTable", { conferenceId, title: "Closed panel", delegationIds });
+  const words = await wordsOf(secretariat, conferenceId);
+  expect(words.match(/\w+ panel|Plenary$/gm)).toEqual(["Plenary", "Open panel"]);
+  expect(await wordsOf(await conference.as("head-ca"), conferenceId)).toBe(words);
+
+  const { internalFiles } = await read(secretariat, "conference", conferenceId, "internalFiles { path }");
+  const response = await download(secretariat, internalFiles.find(({ path }) => path.endsWith(".docx")).path);
+  const file = new Uint8Array(await response.arrayBuffer());
+  expect(response.headers.get("content-disposition")).toContain('filename="internal-programme-');
+  expect(await docxParagraphs(file)).toContain("Closed panel");
+  expect(await docxFooter(file)).toContain("Confidential. Do not pass on.");
+});
+
 it("the programme of a conference is a file also if all its speakers exceed the rows of one query", async () => {
   const { id, as } = await buildConference(server, { africanDelegations: 2, furtherItems: 98 });
   const secretariat = await as("secretariat");
@@ -161,7 +184,7 @@ it("the programme of a conference is a file also if all its speakers exceed the 
      SELECT gen_random_uuid(), id, n, 'Expert ' || n FROM added, generate_series(1, 20) n`,
     [id],
   );
-  expect((await wordsOf(secretariat, id)).match(/Expert \d/g)).toHaveLength(10_000);
+  expect((await wordsOf(secretariat, id, "en", "internal-programme")).match(/Expert \d/g)).toHaveLength(10_000);
 });
 
 it("takes no name with a second dot for a file, because many dots would be slow to match", async () => {

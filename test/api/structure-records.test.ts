@@ -178,7 +178,7 @@ describe("the masthead", () => {
     const recommendationIds = [roundTable.recommendationId];
     await change("arrangeConclusions", { conferenceId, expectedVersion: 0, preamble: [], recommendationIds });
     await change("changeConference", { conferenceId, city: "Kumasi" });
-    expect(await linesOf(secretariat, "conclusions", conferenceId)).toContain("Kumasi");
+    expect(await linesOf(secretariat, "internal-conclusions", conferenceId)).toContain("Kumasi");
     await change("publishConclusions", { conferenceId });
     const conclusions = await linesOf(secretariat, "conclusions", conferenceId);
 

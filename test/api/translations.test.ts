@@ -370,7 +370,7 @@ describe("the files of the discussion", () => {
       own.zambia.mutate("postComment", { recommendationId: own.recommendationId, body: "Too vague" }),
     );
     await translateAt(own, "Too vague", "Trop vague");
-    expect(await downloadRows(own.chair, "comments", own.recommendationId, "fr")).toMatchObject([
+    expect(await downloadRows(own.chair, "internal-comments", own.recommendationId, "fr")).toMatchObject([
       { text: "Too vague", translation: "Trop vague" },
     ]);
 

@@ -47,7 +47,7 @@ async function conclude(input: object): Promise<void> {
 }
 
 async function file(name: string): Promise<Uint8Array> {
-  const response = await download(secretariat, `/files/conclusions/${conferenceId}/${name}`);
+  const response = await download(secretariat, `/files/internal-conclusions/${conferenceId}/${name}`);
   expect(response.status).toBe(200);
   return new Uint8Array(await response.arrayBuffer());
 }
@@ -67,7 +67,7 @@ describe("the conclusions as files", () => {
       Math.round(words.find((one) => one.text === text)!.left),
     );
     expect([asks! - aware!, first! - asks!, inner! - first!]).toEqual([28, 28, 28]);
-    const rows = await downloadRows(secretariat, "conclusions", conferenceId, "ar");
+    const rows = await downloadRows(secretariat, "internal-conclusions", conferenceId, "ar");
     expect(rows[3]).toMatchObject({ paragraph: "1 (a)", level: "SUBPARAGRAPH", label: "(أ)", text: "first" });
   });
 
@@ -77,7 +77,12 @@ describe("the conclusions as files", () => {
       await conclude({ text });
       const wanted = text.replaceAll("\uf0b7", "•");
       for (const language of ["en", "ar"]) {
-        const rows: { text: string }[] = await downloadRows(secretariat, "conclusions", conferenceId, language);
+        const rows: { text: string }[] = await downloadRows(
+          secretariat,
+          "internal-conclusions",
+          conferenceId,
+          language,
+        );
         expect(lost(wanted, rows.map((row) => row.text).join(""))).toEqual([]);
         expect(lost(wanted, (await docxParagraphs(await file(`${language}.docx`))).join(""))).toEqual([]);
         const words = pdfWords(await file(`${language}.pdf`));

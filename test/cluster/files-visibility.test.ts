@@ -19,14 +19,17 @@ describe("what files show to whom", () => {
     roundTable = await openRoundTable(viewers.conference);
   });
 
-  async function expectSameAsApi(id: string): Promise<void> {
-    const query = "query($id: ID!) { ballot(id: $id) { decision { outcome tally { for } } votes { choice } } }";
+  /** Before the declaration the file has no result, also for those who can read it in the API. */
+  async function expectDeclaredResult(id: string): Promise<void> {
+    const query =
+      "query($id: ID!) { ballot(id: $id) { declaredAt decision { outcome tally { for } } votes { choice } } }";
     for (const person of people) {
       const { ballot } = (await viewers.as[person].send(query, { id })).data;
       const rows = await downloadRows(viewers.as[person], "ballot-result", id);
       const inFile = rows && [rows[0].outcome, rows[0].for, rows.slice(1).map((row: any) => row.choice)];
-      const votes = ballot?.votes ? ["NOT_VOTED", "NOT_VOTED", "FOR"] : [];
-      const inApi = ballot && [ballot.decision?.outcome ?? "", String(ballot.decision?.tally?.for ?? ""), votes];
+      const { decision, votes } = ballot?.declaredAt ? ballot : {};
+      const choices = votes ? ["NOT_VOTED", "NOT_VOTED", "FOR"] : [];
+      const inApi = ballot && [decision?.outcome ?? "", String(decision?.tally?.for ?? ""), choices];
       expect([person, inFile]).toEqual([person, inApi]);
     }
   }
@@ -35,25 +38,22 @@ describe("what files show to whom", () => {
     ["RECORDED", "LIVE", "Adopted: 1 for, 0 against, 0 abstaining."],
     ["RECORDED", "TURNOUT", "Adopted: 1 for, 0 against, 0 abstaining."],
     ["SECRET", "TURNOUT", "Adopted. The counts are withheld to keep the ballot secret."],
-  ])(
-    "a %s ballot with the visibility %s is the same as in the API at each step",
-    async (mode, tallyVisibility, result) => {
-      const { ballotId } = await openSecretBallot(roundTable, { mode, tallyVisibility });
-      const inRecord = async (): Promise<string | undefined> =>
-        (await downloadRows(viewers.as.observer, "summary-record", roundTable.id)).find(
-          (row: any) => row.source_id === ballotId,
-        )?.text;
-      if (mode === "SECRET") await castSecretVotes(roundTable, ballotId, ["FOR"]);
-      else await viewers.as.delegate.execute("CastVote", { ballotId, choice: "FOR" });
-      for (const step of ["closeBallot", "declareDecision"]) {
-        await expectSameAsApi(ballotId);
-        expect(await inRecord()).toBeUndefined();
-        await expectSuccess(roundTable.chair.mutate(step, { ballotId }));
-      }
-      await expectSameAsApi(ballotId);
-      expect(await inRecord()).toContain(result);
-    },
-  );
+  ])("a %s ballot with the visibility %s has its result once it is declared", async (mode, tallyVisibility, result) => {
+    const { ballotId } = await openSecretBallot(roundTable, { mode, tallyVisibility });
+    const inRecord = async (): Promise<string | undefined> =>
+      (await downloadRows(viewers.as.observer, "summary-record", roundTable.id)).find(
+        (row: any) => row.source_id === ballotId,
+      )?.text;
+    if (mode === "SECRET") await castSecretVotes(roundTable, ballotId, ["FOR"]);
+    else await viewers.as.delegate.execute("CastVote", { ballotId, choice: "FOR" });
+    for (const step of ["closeBallot", "declareDecision"]) {
+      await expectDeclaredResult(ballotId);
+      expect(await inRecord()).toBeUndefined();
+      await expectSuccess(roundTable.chair.mutate(step, { ballotId }));
+    }
+    await expectDeclaredResult(ballotId);
+    expect(await inRecord()).toContain(result);
+  });
 
   it("a consensus has objections and no votes", async () => {
     const { ballotId } = await openSecretBallot(roundTable, { mode: "CONSENSUS" });
@@ -79,7 +79,7 @@ describe("what files show to whom", () => {
     await submitAnswer(delegate, consultationId, "=1+1");
     const readers = async (): Promise<string[]> => {
       const files = await Promise.all(
-        people.map((one) => downloadRows(viewers.as[one], "consultation", consultationId)),
+        people.map((one) => downloadRows(viewers.as[one], "internal-consultation", consultationId)),
       );
       return people.filter((_, index) => files[index]?.length > 0);
     };
@@ -88,7 +88,7 @@ describe("what files show to whom", () => {
     await expectSuccess(writeAnswer(delegate, consultationId, "Never submitted.", 1));
     await expectSuccess(secretariat.mutate("closeConsultation", { consultationId }));
     expect(await readers()).toEqual(["secretariat", "delegate", "alternate", "adviser"]);
-    const rows = await downloadRows(secretariat, "consultation", consultationId, "fr");
+    const rows = await downloadRows(secretariat, "internal-consultation", consultationId, "fr");
     expect(rows.filter(({ record }: any) => record === "ANSWER")).toMatchObject([
       { record: "ANSWER", question: expect.stringContaining("Qu’attendez-vous"), delegation: "Zambie", text: "'=1+1" },
     ]);
@@ -103,11 +103,13 @@ describe("what files show to whom", () => {
       await report(zambia!, await planAction(zambia!, conclusionId, "Train"), audience);
     for (let count = 0; count < 20; count += 1)
       await Promise.all(others.map((head) => planAction(head, conclusionId, "Plan")));
-    const reportsFor = async (ref: string): Promise<string[]> =>
-      (await downloadRows(await conference.as(ref), "follow-up", conference.id)).map((row: any) => row.report).sort();
+    const reportsFor = async (ref: string, kind = "internal-follow-up"): Promise<string[]> =>
+      (await downloadRows(await conference.as(ref), kind, conference.id)).map((row: any) => row.report).sort();
     expect(await reportsFor("secretariat")).toHaveLength(83);
     expect(await reportsFor("head-ug")).toEqual(["For ALL", "For REGION"]);
     expect(await reportsFor("head-ca")).toEqual(["For ALL"]);
     expect(await reportsFor("facilitator-africa")).toEqual([]);
+    for (const ref of ["secretariat", "head-zm", "head-ug"])
+      expect(await reportsFor(ref, "follow-up")).toEqual(["For ALL"]);
   });
 });

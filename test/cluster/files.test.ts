@@ -20,7 +20,8 @@ import { useServer } from "../support/server.js";
 const MARKUP = "=1+1 #panic() ] *a* $ </w:t><b> & {title}";
 
 const FILES = `query($id: ID!, $locale: Locale!) { roundTable(id: $id) { files(locale: $locale) { ...F }
-  ballots(last: 1) { nodes { files(locale: $locale) { ...F } } } conference { files(locale: $locale) { ...F } } } }
+  ballots(last: 1) { nodes { files(locale: $locale) { ...F } } }
+  conference { files(locale: $locale) { ...F } internalFiles(locale: $locale) { ...F } } } }
   fragment F on DocumentFile { kind format path }`;
 
 async function filesOf(
@@ -29,7 +30,10 @@ async function filesOf(
   locale = "EN",
 ): Promise<{ kind: string; format: string; path: string }[]> {
   const { roundTable } = (await client.send(FILES, { id, locale })).data;
-  return [roundTable, roundTable.conference, ...roundTable.ballots.nodes].flatMap((one) => one.files);
+  return [roundTable, roundTable.conference, ...roundTable.ballots.nodes].flatMap((one) => [
+    ...one.files,
+    ...(one.internalFiles ?? []),
+  ]);
 }
 
 describe("files", () => {
@@ -58,7 +62,9 @@ describe("files", () => {
   });
 
   it.each(["AR", "EN", "FR", "ES"])("exist in all formats in %s, and markup stays text", async (locale) => {
-    const files = (await filesOf(secretariat, plenaryId, locale)).filter(({ kind }) => kind !== "FOLLOW_UP");
+    const files = (await filesOf(secretariat, plenaryId, locale)).filter(
+      ({ kind }) => !/FOLLOW_UP|PROGRAMME/.test(kind),
+    );
     expect(files).toHaveLength(12);
     for (const { format, path } of files) {
       const response = await download(secretariat, path);
@@ -75,8 +81,11 @@ describe("files", () => {
     }
   });
 
-  it("contain the conclusions for delegates only once they are published", async () => {
-    expect(await downloadRows(delegate, "conclusions", conferenceId)).toBeNull();
+  it("contain the conclusions only once they are published, and their draft only for the secretariat", async () => {
+    for (const reader of [delegate, secretariat])
+      expect(await downloadRows(reader, "conclusions", conferenceId)).toBeNull();
+    expect(await downloadRows(delegate, "internal-conclusions", conferenceId)).toBeNull();
+    expect(await downloadRows(secretariat, "internal-conclusions", conferenceId)).toHaveLength(1);
     expect((await filesOf(delegate, plenaryId)).map(({ kind }) => kind)).not.toContain("CONCLUSIONS");
     await expectSuccess(secretariat.mutate("publishConclusions", { conferenceId }));
     expect(await downloadRows(delegate, "conclusions", conferenceId, "fr")).toMatchObject([

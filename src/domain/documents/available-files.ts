@@ -1,5 +1,5 @@
 import { createRequire } from "node:module";
-import { FileFormat, FileKind } from "./file.enums.js";
+import { FileFormat, type FileKind } from "./file.enums.js";
 
 /** The paths of the fonts for PDF files; null if the optional packages for PDF are not installed. */
 export const PDF_FONTS = findPdfFonts();
@@ -9,14 +9,23 @@ export const PDF_MISSING =
 
 /** Returns the formats in which this server offers a kind of file. */
 export function formatsOf(kind: FileKind): FileFormat[] {
-  if (kind === FileKind.FOLLOW_UP || kind === FileKind.CONSULTATION) return [FileFormat.CSV];
-  if (kind === FileKind.CLEAN_TEXT) return [FileFormat.DOCX];
-  const hasOnlyPages = [FileKind.NEGOTIATING_TEXT, FileKind.REPORT, FileKind.FULL_REPORT, FileKind.PROGRAMME].includes(
-    kind,
-  );
-  const formats = hasOnlyPages ? [FileFormat.PDF, FileFormat.DOCX] : Object.values(FileFormat);
-  return formats.filter((format) => format !== FileFormat.PDF || PDF_FONTS);
+  const formats = FEWER_FORMATS[kind] ?? Object.values(FileFormat);
+  return formats.filter((format) => format !== PDF || PDF_FONTS);
 }
+
+const { PDF, DOCX, CSV } = FileFormat;
+const FEWER_FORMATS: Partial<Record<FileKind, readonly FileFormat[]>> = {
+  FOLLOW_UP: [CSV],
+  INTERNAL_FOLLOW_UP: [CSV],
+  CONSULTATION: [CSV],
+  INTERNAL_CONSULTATION: [CSV],
+  CLEAN_TEXT: [DOCX],
+  NEGOTIATING_TEXT: [PDF, DOCX],
+  REPORT: [PDF, DOCX],
+  FULL_REPORT: [PDF, DOCX],
+  PROGRAMME: [PDF, DOCX],
+  INTERNAL_PROGRAMME: [PDF, DOCX],
+};
 
 /** Returns a kind, language or format as it is written in paths, such as `ballot-result`. */
 export const pathSegment = (value: string): string => value.toLowerCase().replaceAll("_", "-");

@@ -1,7 +1,5 @@
-import { Args, ArgsType, Ctx, Field, FieldResolver, ObjectType, Resolver, Root } from "type-graphql";
+import { Args, Ctx, FieldResolver, Resolver, Root } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
-import { Locale } from "../../platform/graphql/locale.js";
-import { guard, inherited } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { Ballot } from "../ballot/ballot.entity.js";
 import { Breakout } from "../breakout/breakout.entity.js";
@@ -9,47 +7,23 @@ import { reportsTo } from "../breakout/priority-table/priority-table.loaders.js"
 import { commentCounts, publicCommentCounts } from "../comments/comment.loaders.js";
 import { Conference } from "../conference/conference.entity.js";
 import { participationIn } from "../conference/conference.loaders.js";
-import { Consultation } from "../../extensions/consultation/consultation.entity.js";
-import { maySeeConclusions } from "../conclusions/conclusions.fields.js";
+import { mayManage } from "../conference/conference.policy.js";
+import { delegateOf } from "../conference/delegations/delegation.policy.js";
 import { documentOf } from "../conclusions/conclusions.loaders.js";
 import { provisionalConclusionsFor } from "../conclusions/provisional.fields.js";
+import { arePrivate } from "../programme/programme.loaders.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { versionsOf } from "../recommendation/recommendation.loaders.js";
 import { viewerRoleIn } from "../round-table/admission.policy.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
-import { formatsOf, pathSegment } from "./available-files.js";
-import { FileFormat, FileKind } from "./file.enums.js";
-
-@guard(inherited)
-@shareable
-@ObjectType({
-  description:
-    "A file to download. It is written when it is requested, and contains only what the API shows to the same viewer.",
-})
-class DocumentFile {
-  @Field(() => FileKind, { description: "What the file contains." })
-  kind!: FileKind;
-
-  @Field(() => FileFormat, { description: "The format." })
-  format!: FileFormat;
-
-  @Field(() => String, {
-    description:
-      "The address of the file on this server. GET downloads it, with the access token in the header `Authorization`.",
-  })
-  path!: string;
-}
-
-@ArgsType()
-class FilesArgs {
-  @Field(() => Locale, { defaultValue: Locale.EN, description: "The language of the files." })
-  locale!: Locale;
-}
+import { admittedRoundTables } from "../round-table/round-table.loaders.js";
+import { FileKind } from "./file.enums.js";
+import { DocumentFile, FilesArgs, filesOf } from "./file.types.js";
 
 @Resolver(() => Conference)
 export class ConferenceFilesResolver {
   @FieldResolver(() => [DocumentFile], {
-    description: "The conclusions, if the viewer may see them, and the follow-up as files.",
+    description: "The published or provisional conclusions, if there are any, and the follow-up as files.",
   })
   async files(
     @Root() { id }: Conference,
@@ -57,17 +31,37 @@ export class ConferenceFilesResolver {
     @Ctx() context: Context,
   ): Promise<DocumentFile[]> {
     const document = await context.load(documentOf, id);
-    const isArranged = document && maySeeConclusions(await participationIn(context, id), document.conclusions);
-    const hasConclusions = isArranged || (await provisionalConclusionsFor(context, id));
+    const hasConclusions = document?.conclusions.publishedAt ?? (await provisionalConclusionsFor(context, id));
     return filesOf([...(hasConclusions ? [FileKind.CONCLUSIONS] : []), FileKind.FOLLOW_UP], id, locale);
   }
 
   @FieldResolver(() => [DocumentFile], {
     description:
-      "The programme as files, with the round tables to which the viewer is admitted. They say nothing about who has a bilateral meeting.",
+      "The programme as files. They have no private round table, and do not say who has a bilateral meeting.",
   })
   programmeFiles(@Root() { id }: Conference, @Args(() => FilesArgs) { locale }: FilesArgs): DocumentFile[] {
     return filesOf([FileKind.PROGRAMME], id, locale);
+  }
+
+  @FieldResolver(() => [DocumentFile], {
+    description:
+      "The confidential files that the viewer may read: the programme with private round tables, the draft of the conclusions, and the whole follow-up.",
+  })
+  async internalFiles(
+    @Root() { id }: Conference,
+    @Args(() => FilesArgs) { locale }: FilesArgs,
+    @Ctx() context: Context,
+  ): Promise<DocumentFile[]> {
+    const roundTables = await admittedRoundTables(context, id);
+    const privacy = await Promise.all(roundTables.map((roundTable) => context.load(arePrivate, roundTable.id)));
+    const isSecretariat = mayManage(await participationIn(context, id));
+    const hasDraft = isSecretariat && (await context.load(documentOf, id))?.conclusions.publishedAt === null;
+    const kinds = [
+      ...(privacy.includes(true) ? [FileKind.INTERNAL_PROGRAMME] : []),
+      ...(hasDraft ? [FileKind.INTERNAL_CONCLUSIONS] : []),
+      ...(isSecretariat || (await delegateOf(context, id)) ? [FileKind.INTERNAL_FOLLOW_UP] : []),
+    ];
+    return filesOf(kinds, id, locale);
   }
 }
 
@@ -139,16 +133,29 @@ export class RecommendationFilesResolver {
 
   @shareable
   @FieldResolver(() => [DocumentFile], {
-    description: "The comments as files; empty while `comments` has none for the viewer.",
+    description: "The PUBLIC comments as files; empty while there are none.",
   })
   async commentFiles(
+    @Root() { id }: Recommendation,
+    @Args(() => FilesArgs) { locale }: FilesArgs,
+    @Ctx() context: Context,
+  ): Promise<DocumentFile[]> {
+    return filesOf((await context.load(publicCommentCounts, id)) > 0 ? [FileKind.COMMENTS] : [], id, locale);
+  }
+
+  @shareable
+  @FieldResolver(() => [DocumentFile], {
+    description: "All comments as confidential files; empty for observers, and while all comments are PUBLIC.",
+  })
+  async internalFiles(
     @Root() { id, roundTableId }: Recommendation,
     @Args(() => FilesArgs) { locale }: FilesArgs,
     @Ctx() context: Context,
   ): Promise<DocumentFile[]> {
     const role = await viewerRoleIn(context, roundTableId);
-    const count = await context.load(!role || role === "OBSERVER" ? publicCommentCounts : commentCounts, id);
-    return filesOf(count > 0 ? [FileKind.COMMENTS] : [], id, locale);
+    if (!role || role === "OBSERVER") return [];
+    const [all, open] = await Promise.all([context.load(commentCounts, id), context.load(publicCommentCounts, id)]);
+    return filesOf(all > open ? [FileKind.INTERNAL_COMMENTS] : [], id, locale);
   }
 }
 
@@ -159,23 +166,4 @@ export class BreakoutFilesResolver {
   files(@Root() { id }: Breakout, @Args(() => FilesArgs) { locale }: FilesArgs): DocumentFile[] {
     return filesOf([FileKind.BREAKOUT_REPORT], id, locale);
   }
-}
-
-@Resolver(() => Consultation)
-export class ConsultationFilesResolver {
-  @shareable
-  @FieldResolver(() => [DocumentFile], { description: "The answers, totals and themes as a file." })
-  files(@Root() { id }: Consultation, @Args(() => FilesArgs) { locale }: FilesArgs): DocumentFile[] {
-    return filesOf([FileKind.CONSULTATION], id, locale);
-  }
-}
-
-function filesOf(kinds: readonly FileKind[], id: string, locale: Locale): DocumentFile[] {
-  return kinds.flatMap((kind) =>
-    formatsOf(kind).map((format) => ({
-      kind,
-      format,
-      path: `/files/${pathSegment(kind)}/${id}/${pathSegment(locale)}.${pathSegment(format)}`,
-    })),
-  );
 }

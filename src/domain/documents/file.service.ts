@@ -23,14 +23,16 @@ import { readNegotiatingText } from "./contents/negotiating-text.js";
 import { readPriorities } from "./contents/priorities.js";
 import { readProgramme } from "./contents/programme.js";
 import type { Query } from "./contents/query.js";
-import { readFullReport, readReport } from "./contents/report/report.js";
+import { readReport } from "./contents/report/report.js";
 import { readSummaryRecord } from "./contents/summary-record.js";
 import { withEmblem } from "./contents/with-emblem.js";
-import type { Document } from "./document.js";
+import type { Document, Pages } from "./document.js";
 import { FileFormat, FileKind } from "./file.enums.js";
 import type { Renderer } from "./formats/renderer.js";
+import { Wording } from "./wording.js";
 
-const CONTENTS: Record<FileKind, (query: Query, locale: Locale) => Promise<Document>> = {
+/** Unless `isInternal`, a document leaves out what the viewer may read but others who can download the same file may not. */
+const CONTENTS: Record<FileKind, (query: Query, locale: Locale, isInternal: boolean) => Promise<Document>> = {
   CONCLUSIONS: readConclusions,
   SUMMARY_RECORD: readSummaryRecord,
   BALLOT_RESULT: readBallotResult,
@@ -43,8 +45,13 @@ const CONTENTS: Record<FileKind, (query: Query, locale: Locale) => Promise<Docum
   COMMENTS: readComments,
   CLEAN_TEXT: readCleanText,
   REPORT: readReport,
-  FULL_REPORT: readFullReport,
+  FULL_REPORT: readReport,
   PROGRAMME: readProgramme,
+  INTERNAL_PROGRAMME: readProgramme,
+  INTERNAL_CONCLUSIONS: readConclusions,
+  INTERNAL_FOLLOW_UP: readFollowUp,
+  INTERNAL_CONSULTATION: readConsultation,
+  INTERNAL_COMMENTS: readComments,
 };
 
 const MEDIA_TYPES: Record<FileFormat, string> = {
@@ -85,13 +92,16 @@ export class FileService {
     if (parameters["format"] === "pdf" && !PDF_FONTS) throw new RequestError("BAD_REQUEST", PDF_MISSING);
     const format = requireSegment(parameters, "format", formatsOf(kind));
     const query = this.queryAs(principal!, { id: requireId(parameters["id"]!), locale });
-    const document = await CONTENTS[kind](query, locale);
-    const pages = (format === FileFormat.DOCX && document.trackedPages) || document.pages;
-    const content = await this.renderer.render(
-      format === FileFormat.CSV ? { format, data: document.data! } : { format, pages: await withEmblem(query, pages!) },
-    );
     // In a folder of downloads, a "full report" would look like the better file to pass on.
     const label = kind === FileKind.FULL_REPORT ? "internal-record" : pathSegment(kind);
+    const isInternal = label.startsWith("internal-");
+    const document = await CONTENTS[kind](query, locale, isInternal);
+    const pages = (format === FileFormat.DOCX && document.trackedPages) || document.pages;
+    const content = await this.renderer.render(
+      format === FileFormat.CSV
+        ? { format, data: document.data! }
+        : { format, pages: await withEmblem(query, isInternal ? markedConfidential(pages!, locale) : pages!) },
+    );
     const name = [label, document.reference.replace(/\W+/g, "-"), pathSegment(locale)].join("-");
     response
       .setHeader("Content-Type", MEDIA_TYPES[format])
@@ -125,6 +135,11 @@ export class FileService {
         }
       });
   }
+}
+
+function markedConfidential(pages: Pages, locale: Locale): Pages {
+  const footer = new Wording(locale, "UTC").text("report.fullFooter");
+  return { ...pages, smallPrint: [footer, ...(pages.smallPrint ?? [])] };
 }
 
 function requireSegment<Value extends string>(

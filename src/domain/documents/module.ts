@@ -9,7 +9,6 @@ import {
   BallotFilesResolver,
   BreakoutFilesResolver,
   ConferenceFilesResolver,
-  ConsultationFilesResolver,
   RecommendationFilesResolver,
   RoundTableFilesResolver,
 } from "./file.fields.js";
@@ -33,8 +32,9 @@ import {
 } from "./summary-record/summary-record.fields.js";
 
 /**
- * A file is read through the GraphQL schema as the viewer, so it shows nothing that the API hides. An emblem is stored
- * only after it was decoded and written again.
+ * A file is read through the GraphQL schema as the viewer, so it shows nothing that the API hides. What only some of its
+ * readers may see is in a kind of its own, whose file name begins with `internal`. An emblem is stored only after it was
+ * decoded and written again.
  *
  * SQL for each file would repeat every policy. The types of the queries are not generated, so tests download every kind
  * in every format. A process renders the files, because a thread in native code cannot be stopped, and its crash would
@@ -53,7 +53,6 @@ export const documentsModule: DomainModule = {
         new BallotFilesResolver(),
         new RecommendationFilesResolver(),
         new BreakoutFilesResolver(),
-        new ConsultationFilesResolver(),
         new RoundTableAttendanceResolver(),
         new AttendanceRecordResolver(),
         new RecordedSeatResolver(),

@@ -24,7 +24,6 @@ export const ar: typeof en = {
   "attendance.until": "نهاية المقعد",
   "attendance.call": "عدد وفود الأعضاء الحاضرة عند نداء الحضور في {at}: {present} من أصل {members}.",
   "ballot.title": "نتيجة التصويت",
-  "ballot.notAnnouncedYet": "لم تُعلن هذه النتيجة.",
   "ballot.notAnnounced": "لم تُعلن أي نتيجة.",
   "ballot.movedBy": "مقدِّم الاقتراح",
   "ballot.state": "الحالة",

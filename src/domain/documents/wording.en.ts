@@ -25,7 +25,6 @@ export const en = {
   "attendance.until": "Seat until",
   "attendance.call": "At the attendance call on {at}, {present} of {members} member delegations were present.",
   "ballot.title": "Result of the ballot",
-  "ballot.notAnnouncedYet": "This result has not been announced.",
   "ballot.notAnnounced": "No result has been announced.",
   "ballot.movedBy": "Moved by",
   "ballot.state": "State",

@@ -25,7 +25,6 @@ export const es: typeof en = {
   "attendance.until": "Fin del puesto",
   "attendance.call": "Delegaciones miembros presentes al pasar lista el {at}: {present} de {members}.",
   "ballot.title": "Resultado de la votación",
-  "ballot.notAnnouncedYet": "Este resultado no se ha anunciado.",
   "ballot.notAnnounced": "No se ha anunciado ningún resultado.",
   "ballot.movedBy": "Moción presentada por",
   "ballot.state": "Estado",

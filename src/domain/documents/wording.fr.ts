@@ -25,7 +25,6 @@ export const fr: typeof en = {
   "attendance.until": "Fin du siège",
   "attendance.call": "Délégations membres présentes à l’appel du {at} : {present} sur {members}.",
   "ballot.title": "Résultat du scrutin",
-  "ballot.notAnnouncedYet": "Ce résultat n’a pas été annoncé.",
   "ballot.notAnnounced": "Aucun résultat n’a été annoncé.",
   "ballot.movedBy": "Motion présentée par",
   "ballot.state": "État",

@@ -53,7 +53,7 @@ export const REFUSED_FIELDS: readonly { readonly advice: string; readonly fields
       ...fieldsOf("Ranking", "canBeReported"),
       ...fieldsOf("Recommendation", "conclusions forwardingTargets origins derived lineage takesLateTranslations"),
       ...fieldsOf("Region", "roundTable meetingRoom"),
-      ...fieldsOf("RoundTable", "splitProgress"),
+      ...fieldsOf("RoundTable", "splitProgress isPrivate"),
       ...fieldsOf("Sitting", "bilateralTablesInUse"),
       ...fieldsOf("Theme", "delegations agendaItems"),
       ...fieldsOf("VersionLanguage", "outdatedElsewhere"),

@@ -14,7 +14,7 @@ export const calendarRoute = (calendars: CalendarService): HttpRoute => ({
     const file = (await calendars.file(parameters["secret"]!)) ?? refuse(new NotFound());
     response
       .setHeader("Content-Type", "text/calendar; charset=utf-8")
-      .setHeader("Content-Disposition", 'attachment; filename="programme.ics"')
+      .setHeader("Content-Disposition", 'attachment; filename="personal-calendar.ics"')
       .setHeader("Cache-Control", "private, max-age=60")
       .setHeader("Vary", "Origin")
       .setHeader("Referrer-Policy", "no-referrer");

@@ -49,6 +49,14 @@ export const byTime = (one: Sitting, other: Sitting): number =>
 
 @Resolver(() => RoundTable)
 export class RoundTableProgrammeResolver {
+  @FieldResolver(() => Boolean, {
+    description:
+      "Whether it is a drafting group, or some member delegation has no seat at it. The plenary is never private. `programmeFiles` leave private round tables out.",
+  })
+  isPrivate(@Root() { id }: RoundTable, @Ctx() context: Context): Promise<boolean> {
+    return context.load(load.arePrivate, id);
+  }
+
   @shareable
   @FieldResolver(() => [Sitting], { description: "The sittings in the order of time." })
   sittings(@Root() { id }: RoundTable, @Ctx() context: Context): Promise<Sitting[]> {

@@ -1,3 +1,4 @@
+import type { Reader } from "../../platform/database/database.js";
 import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
 import { BilateralAttendee } from "../../extensions/bilaterals/bilateral-request.entity.js";
 import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
@@ -30,3 +31,19 @@ export const bilateralMeetingIn = rowBy(BilateralAttendee, ["delegationId", "sit
 export const calendarByAccount = rowBy(CalendarFeed, "accountId");
 
 export const agendaItemsOfSitting = rowsBy(AgendaItem, "sittingId", { orderBy: "position" });
+
+/** Whether each round table is private. In a conference that has no members yet, only the plenary is not. */
+export async function arePrivate(reader: Reader, roundTableIds: readonly string[]): Promise<boolean[]> {
+  const rows: { id: string }[] = await reader.read((tx) =>
+    tx.query(
+      `SELECT t.id FROM round_table t
+       WHERE t.id = ANY($1) AND (t.kind = 'PLENARY' OR t.kind <> 'DRAFTING_GROUP' AND (
+         SELECT bool_and(s.id IS NOT NULL) FROM delegation d
+         LEFT JOIN seat s ON s.round_table_id = t.id AND s.delegation_id = d.id AND s.ended_at IS NULL
+         WHERE d.conference_id = t.conference_id AND d.kind = 'MEMBER' AND d.withdrawn_at IS NULL))`,
+      [roundTableIds],
+    ),
+  );
+  const forEverybody = new Set(rows.map(({ id }) => id));
+  return roundTableIds.map((id) => !forEverybody.has(id));
+}

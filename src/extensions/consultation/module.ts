@@ -19,6 +19,7 @@ import { ConsultationMutations } from "./consultation.mutations.js";
 import { mayReadAnswer, mayReadConsultation } from "./consultation.policy.js";
 import { ConsultationService } from "./consultation.service.js";
 import { ConsultedBureau } from "./consulted-bureau.entity.js";
+import { ConsultationFilesResolver } from "./file.fields.js";
 import { importConsultations } from "./import-consultations.js";
 import { recordBureaus } from "./record-bureaus.js";
 import { ConsultationResultsResolver, RegionTallyResolver } from "./results.fields.js";
@@ -29,8 +30,8 @@ import * as consultationEvents from "./consultation.events.js";
 
 /**
  * A submitted answer counts until a newer one is submitted. Only the own delegation and, after the close, the
- * secretariat see it. Others get either totals or regional figures, and can compute from them no answer of a group of fewer
- * than 5 bureaus.
+ * people of the secretariat see it. Others, and API tokens, get either totals or regional figures once these are published, and
+ * can compute from them no answer of a group of fewer than 5 bureaus.
  */
 export const consultationModule: DomainModule = {
   entities: [
@@ -58,6 +59,7 @@ export const consultationModule: DomainModule = {
       new ThemeMutations(new ThemeService(transactions)),
       new ConferenceConsultationsResolver(),
       new ConsultationResolver(),
+      new ConsultationFilesResolver(),
       new ConsultationQuestionResolver(),
       new ConsultationTotalsResolver(),
       new OptionTotalResolver(),

@@ -20,7 +20,7 @@ import {
 import type { MotionResult } from "../../ballot/motions/motion.enums.js";
 
 export async function readBallotResult(query: Query, locale: Locale): Promise<Document> {
-  const ballot = await query<Ballot>(BALLOT);
+  const ballot = asDeclared(await query<Ballot>(BALLOT));
   const { decision, motion } = ballot;
   const roundTable = { ...ballot.roundTable, conference: { ...ballot.roundTable.conference, ...ballot.venue } };
   const wording = new Wording(locale, roundTable.conference.timeZone);
@@ -36,10 +36,7 @@ export async function readBallotResult(query: Query, locale: Locale): Promise<Do
       { kind: "heading", text: ballot.question },
       { kind: "small", text: wording.list([symbol]) },
       ...optionalBlock("paragraph", ballot.meaningOfYes),
-      ...optionalBlock(
-        "strong",
-        !ballot.declaredAt && wording.text(decision ? "ballot.notAnnouncedYet" : "ballot.notAnnounced"),
-      ),
+      ...optionalBlock("strong", !ballot.declaredAt && wording.text("ballot.notAnnounced")),
       ...optionalBlock("strong", decision && wording.result(ballot.mode, decision, motion?.result)),
       ...optionalBlock("paragraph", decision && quorumSentence(decision, wording)),
       factsOf(ballot, wording),
@@ -54,6 +51,13 @@ export async function readBallotResult(query: Query, locale: Locale): Promise<Do
     ]),
     data: dataOf(ballot, symbol, votes, warning),
   };
+}
+
+/** Staff can read a result before it is declared, and delegates live votes, but the file is the same for everybody. */
+function asDeclared(ballot: Ballot): Ballot {
+  if (ballot.declaredAt) return ballot;
+  const motion = ballot.motion && { ...ballot.motion, result: null };
+  return { ...ballot, motion, decision: null, votes: null, intentions: null };
 }
 
 type Vote = WithDelegation & { choice: `${VoteChoice}` | "NOT_VOTED" | "ABSENT"; isEntered: boolean };

@@ -1,6 +1,6 @@
 import { parse } from "graphql";
 import type { Locale } from "../../../platform/graphql/locale.js";
-import type { CommentAudience } from "../../comments/comment.entity.js";
+import { CommentAudience } from "../../comments/comment.entity.js";
 import type { CommentAnchorState } from "../../comments/comment.types.js";
 import type { ParagraphKind, ParagraphLevel } from "../../recommendation/paragraphs/paragraph.enums.js";
 import { DELEGATION, type Query, ROUND_TABLE, type RoundTableData, type WithDelegation } from "./query.js";
@@ -46,9 +46,14 @@ export interface CommentData extends Translated {
 /** A comment and the replies to it, oldest first. Only the first one can be withdrawn. */
 export type Thread = readonly [CommentData, ...CommentData[]];
 
-/** Reads a text, in its original language where it is not translated, and the threads that the viewer may read. */
-export async function readThreads(query: Query, locale: Locale): Promise<CommentedText & { threads: Thread[] }> {
-  const comments = await readAll(async (after) => (await query<CommentPage>(COMMENTS, { after })).comments);
+/** Reads a text, in its original language where it is not translated, and the threads that observers or, if internal, the viewer may read. */
+export async function readThreads(
+  query: Query,
+  locale: Locale,
+  isInternal: boolean,
+): Promise<CommentedText & { threads: Thread[] }> {
+  const all = await readAll(async (after) => (await query<CommentPage>(COMMENTS, { after })).comments);
+  const comments = all.filter(({ audience }) => isInternal || audience === CommentAudience.PUBLIC);
   const { currentVersion, ...text } = await query<CommentedText>(TEXT);
   const { number, originalLocale, paragraphs } = currentVersion;
   const isComplete = locale === originalLocale || paragraphs.every((one) => one.text !== null);

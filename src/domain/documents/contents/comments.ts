@@ -18,8 +18,8 @@ interface Section {
 }
 
 /** The comments on a text in threads, in the order of its paragraphs. */
-export async function readComments(query: Query, locale: Locale): Promise<Document> {
-  const { symbol, title, agendaItem, currentVersion, threads } = await readThreads(query, locale);
+export async function readComments(query: Query, locale: Locale, isInternal: boolean): Promise<Document> {
+  const { symbol, title, agendaItem, currentVersion, threads } = await readThreads(query, locale, isInternal);
   const wording = new Wording(locale, agendaItem.roundTable.conference.timeZone);
   const comments = threads.flat().filter(({ body }) => body !== null);
   const supporterIds = comments.map((one) => one.supporterIds);
@@ -47,7 +47,7 @@ export async function readComments(query: Query, locale: Locale): Promise<Docume
   const rows = sections.flatMap((section) =>
     section.threads.flatMap((thread) => writer.rows(thread, numbers.get(thread)!, section)),
   );
-  const heading = { title: wording.text("comments.title"), symbol: `${symbol}/COM` };
+  const heading = { title: wording.text("comments.title"), symbol: `${symbol}/COM${isInternal ? "/INT" : ""}` };
   return {
     reference: symbol,
     pages: pagesOf(wording, heading, agendaItem.roundTable, blocks),

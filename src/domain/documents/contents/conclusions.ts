@@ -11,13 +11,16 @@ import { CORRIGENDA, type CorrigendumData, marksOf, notesOn, remarkBlocks, remar
 import { paragraphBlock } from "./paragraph-block.rules.js";
 import { CONFERENCE, type ConferenceData, pagesOf, type Query, referenceOf, VENUE, type VenueData } from "./query.js";
 
-/** A text without a conformed translation appears in its original language, with a remark. */
-export async function readConclusions(query: Query, locale: Locale): Promise<Document> {
+/** The internal file is the draft. A text without a conformed translation appears in its original language, with a remark. */
+export async function readConclusions(query: Query, locale: Locale, isInternal: boolean): Promise<Document> {
   const arranged = await query<Conference>(CONCLUSIONS);
+  const isDraft = arranged.conclusionsDocument?.publishedAt === null;
+  if (isInternal && !isDraft) refuse(new NotFound());
   // Not in one query: with both documents, a long draft could pass the limit of rows.
-  const conference = arranged.conclusionsDocument
-    ? arranged
-    : await query<Conference>(CONCLUSIONS, { isProvisional: true });
+  const conference =
+    isInternal || arranged.conclusionsDocument?.publishedAt
+      ? arranged
+      : await query<Conference>(CONCLUSIONS, { isProvisional: true });
   const conclusions = conference.conclusionsDocument ?? conference.provisionalConclusions ?? refuse(new NotFound());
   const { title, publishedAt, isIntact, preamble: translated, preambles, items } = conclusions;
   const wording = new Wording(locale, conference.venue.timeZone);
@@ -130,7 +133,7 @@ function paragraphsOf({ original, translated }: Item): (Paragraph & { isTranslat
 const CONCLUSIONS = parse(`query ($id: ID!, $locale: Locale!, $isProvisional: Boolean = false) {
   conference(id: $id) {
     ${CONFERENCE}
-    conclusionsDocument { ...Document }
+    conclusionsDocument @skip(if: $isProvisional) { ...Document }
     titleOfConclusions(locale: $locale) venue: venueOfConclusions ${VENUE}
     roundTables @include(if: $isProvisional) { kind state }
     provisionalConclusions @include(if: $isProvisional) { ...Document }
@@ -149,7 +152,7 @@ fragment Document on Conclusions {
 interface Conference extends ConferenceData {
   titleOfConclusions: string;
   venue: VenueData;
-  conclusionsDocument: Conclusions | null;
+  conclusionsDocument?: Conclusions | null;
   roundTables?: { kind: string; state: string }[];
   provisionalConclusions?: Conclusions | null;
 }

@@ -1,14 +1,20 @@
 import { parse } from "graphql";
 import { NotFound } from "../../../platform/graphql/domain-errors.js";
+import type { Locale } from "../../../platform/graphql/locale.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import type { DataRow, Document } from "../document.js";
 import { DELEGATION, delegationCells, type Query, type WithDelegation } from "./query.js";
 
-/** Returns the answers, totals and themes that the viewer may see. */
-export async function readConsultation(query: Query): Promise<Document> {
-  const consultation = await query<Consultation>(CONSULTATION);
-  const { type, closesAt, questions, answers, myAnswer, totals, themes } = consultation;
+/** Returns the published figures and themes; if internal, the answers, figures and themes that the viewer may see. */
+export async function readConsultation(query: Query, _locale: Locale, isInternal: boolean): Promise<Document> {
+  const { type, publishedFigures } = await query<{ type: string; publishedFigures: string | null }>(PUBLICATION);
   if (type !== "Consultation") refuse(new NotFound());
+  const seen = await query<Consultation>(CONSULTATION, {
+    isInternal,
+    publishedAs: isInternal ? null : publishedFigures,
+  });
+  const consultation = isInternal ? seen : asPublished(publishedFigures ? seen : { ...seen, results: null });
+  const { closesAt, questions, answers = [], myAnswer, totals = [], themes = [] } = consultation;
   const rows: DataRow[] = [
     ...(answers.length === 0 && myAnswer ? [myAnswer] : answers).flatMap((answer) => rowsOf(answer, questions)),
     ...totals.map((total) => ({
@@ -25,6 +31,31 @@ export async function readConsultation(query: Query): Promise<Document> {
     "record question_number question country_code delegation option rank text region bureau_count submitted_at region_name is_exact";
   return { reference: closesAt.slice(0, 10), data: { columns: columns.split(" "), rows } };
 }
+
+/** Takes `totals` and `themes` from `results`, because only that field shows the secretariat what others get. */
+function asPublished(consultation: Consultation): Consultation {
+  const { questions = [], themes = [] } = consultation.results ?? {};
+  const groupsOf = ({ count, regions }: Tally): Group[] =>
+    consultation.publishedFigures === "TOTALS"
+      ? [{ region: null, bureauCount: count }]
+      : regions.map(({ region, count: bureauCount }) => ({ region, bureauCount }));
+  const isTotal = ({ count, isExact, regions }: Tally): boolean =>
+    regions.length > 0 || (isExact && count >= MIN_TOTAL);
+  return {
+    ...consultation,
+    totals: questions.flatMap(({ options }, index) =>
+      options.flatMap((tally, nth) =>
+        isTotal(tally)
+          ? groupsOf(tally).map((group) => ({ ...group, questionNumber: index + 1, option: nth + 1 }))
+          : [],
+      ),
+    ),
+    themes: themes.map(({ theme, mentions }) => ({ title: theme.title, groups: groupsOf(mentions) })),
+  };
+}
+
+/** `Consultation.totals` has no smaller number. */
+const MIN_TOTAL = 5;
 
 /** Returns one row for each text and for each chosen option. */
 function rowsOf(answer: Answer, questions: readonly Question[]): DataRow[] {
@@ -85,18 +116,23 @@ const ANSWER = `submittedAt ${DELEGATION} parts { questionNumber text choices }`
 const REGION = "region { code name(locale: $locale) }";
 const TALLY = `count isExact regions { count ${REGION} }`;
 
-const CONSULTATION = parse(`query ($id: ID!, $locale: Locale!) {
+const PUBLICATION = parse(
+  "query ($id: ID!) { node(id: $id) { type: __typename ... on Consultation { publishedFigures } } }",
+);
+
+const CONSULTATION = parse(`query ($id: ID!, $locale: Locale!, $isInternal: Boolean!, $publishedAs: PublishedFigures) {
   node(id: $id) {
-    type: __typename
     ... on Consultation {
       closesAt
       questions { number kind text(locale: $locale) options(locale: $locale) }
-      answers { ${ANSWER} }
-      myAnswer { ${ANSWER} }
-      totals { questionNumber option bureauCount ${REGION} }
-      themes { title(locale: $locale) groups { bureauCount ${REGION} } }
+      ... @include(if: $isInternal) {
+        answers { ${ANSWER} }
+        myAnswer { ${ANSWER} }
+        totals { questionNumber option bureauCount ${REGION} }
+        themes { title(locale: $locale) groups { bureauCount ${REGION} } }
+      }
       publishedFigures
-      results {
+      results(publishedAs: $publishedAs) {
         answerCount
         questions { answerCount options { ${TALLY} } }
         themes { theme { title(locale: $locale) } mentions { ${TALLY} } }
@@ -106,13 +142,12 @@ const CONSULTATION = parse(`query ($id: ID!, $locale: Locale!) {
 }`);
 
 interface Consultation {
-  type: string;
   closesAt: string;
   questions: Question[];
-  answers: Answer[];
-  myAnswer: Answer | null;
-  totals: (Group & { questionNumber: number; option: number })[];
-  themes: { title: string; groups: Group[] }[];
+  answers?: Answer[];
+  myAnswer?: Answer | null;
+  totals?: (Group & { questionNumber: number; option: number })[];
+  themes?: { title: string; groups: Group[] }[];
   publishedFigures: string | null;
   results: {
     answerCount: number | null;

@@ -1,15 +1,17 @@
 import { parse } from "graphql";
+import type { Locale } from "../../../platform/graphql/locale.js";
 import type { DataRow, Document } from "../document.js";
 import { CONFERENCE, type ConferenceData, type Query, referenceOf } from "./query.js";
 
-/** Returns one row for each action that the viewer may read, with its newest report. */
-export async function readFollowUp(query: Query): Promise<Document> {
+/** Returns one row for each action with its newest report, whose audience is also that of the action. */
+export async function readFollowUp(query: Query, _locale: Locale, isInternal: boolean): Promise<Document> {
   const conference = await query<Conference>(CONCLUSIONS);
   const rows: DataRow[] = [];
   for (const { number: edition, conclusions } of conference.followUp)
     for (const { id, symbol, title } of conclusions)
       for await (const { country, reports, ...action } of actionsOf(query, id))
-        rows.push({ edition, symbol, title, ...country, ...action, ...reports[0] });
+        if (isInternal || reports[0]?.["audience"] === "ALL")
+          rows.push({ edition, symbol, title, ...country, ...action, ...reports[0] });
   const columns = "edition symbol title country_code country action agency due_on status report reported_at audience";
   return { reference: referenceOf(conference), data: { columns: columns.split(" "), rows } };
 }

@@ -8,8 +8,9 @@ import { CONFERENCE, type ConferenceData, pagesOf, type Query, referenceOf } fro
 import { factLine, section } from "./report/layout.rules.js";
 
 /** The sittings by day, with their items and speakers. It reads nothing about bilateral meetings, because files are passed on. */
-export async function readProgramme(query: Query, locale: Locale): Promise<Document> {
-  const conference = await query<Conference>(PROGRAMME);
+export async function readProgramme(query: Query, locale: Locale, isInternal: boolean): Promise<Document> {
+  const whole = await query<Conference>(PROGRAMME);
+  const conference = isInternal ? whole : withoutPrivate(whole);
   const { sittings, roundTables, timeZone } = conference;
   const wording = new Wording(locale, timeZone);
   // All agendas together can have more rows than one query may load.
@@ -40,9 +41,16 @@ export async function readProgramme(query: Query, locale: Locale): Promise<Docum
     ...section("heading", wording.text("programme.noTime"), [...(days.get(null) ?? []).flatMap(blocksOf), ...undated]),
   ];
   const reference = referenceOf(conference);
-  const heading = { title: wording.text("programme.title"), symbol: `${reference}/PROG` };
+  const heading = { title: wording.text("programme.title"), symbol: `${reference}/PROG${isInternal ? "/INT" : ""}` };
   const body = blocks.length > 0 ? blocks : optionalBlock("paragraph", wording.text("programme.empty"));
   return { reference, pages: pagesOf(wording, heading, { conference }, body) };
+}
+
+function withoutPrivate(conference: Conference): Conference {
+  const roundTables = conference.roundTables.filter(({ isPrivate }) => !isPrivate);
+  const ids = new Set(roundTables.map(({ id }) => id));
+  const sittings = conference.sittings.filter(({ roundTable }) => roundTable === null || ids.has(roundTable.id));
+  return { ...conference, roundTables, sittings };
 }
 
 function sittingBlocks(
@@ -87,7 +95,7 @@ const PROGRAMME = parse(`query ($id: ID!, $locale: Locale!) {
   conference(id: $id) {
     ${CONFERENCE}
     sittings { id title(locale: $locale) startsAt endsAt room interpretation isCancelled roundTable { id } }
-    roundTables { id title(locale: $locale) kind state meetsOnlyInSplits }
+    roundTables { id title(locale: $locale) kind state meetsOnlyInSplits isPrivate }
   }
 }`);
 
@@ -103,7 +111,14 @@ const AGENDA = parse(`query ($id: ID!, $locale: Locale!) {
 
 interface Conference extends ConferenceData {
   sittings: Sitting[];
-  roundTables: { id: string; title: string; kind: string; state: string; meetsOnlyInSplits: boolean }[];
+  roundTables: {
+    id: string;
+    title: string;
+    kind: string;
+    state: string;
+    meetsOnlyInSplits: boolean;
+    isPrivate: boolean;
+  }[];
 }
 
 interface Sitting {

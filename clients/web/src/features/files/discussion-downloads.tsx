@@ -27,10 +27,12 @@ export const DiscussionDownloads = withErrorBoundary(function DiscussionDownload
   });
   const node = data?.node;
   const files = node && ("files" in node ? node.files : "commentFiles" in node ? node.commentFiles : []);
+  const internalFiles = node && "internalFiles" in node ? node.internalFiles : [];
   return (
     <details className="discussions" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>{t(`files.offer.${kind}`)}</summary>
       {files ? <Downloads kind={kind} files={files} /> : isOpen && <Loading error={error} retry={execute} />}
+      <Downloads kind="INTERNAL_COMMENTS" files={internalFiles} />
     </details>
   );
 });

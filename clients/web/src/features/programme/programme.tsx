@@ -10,6 +10,8 @@ import { useNow } from "../../parts/use-now.js";
 import { CalendarDialog } from "./calendar-dialog.js";
 import { type Day, groupByDay } from "./days.js";
 import { type Conference, dayToShow, entriesOf, type Entry, withDay } from "./entries.js";
+import { Icon } from "../../parts/icon.js";
+import { DownloadButton } from "../files/download-button.js";
 import { ProgrammeDownload } from "./programme-download.js";
 import type { AgendaTools } from "./sitting-agenda.js";
 import { SittingRow } from "./sitting-row.js";
@@ -132,7 +134,7 @@ function Scope({ showsAll, onChoose }: { readonly showsAll: boolean; readonly on
 
 /** The programme as a calendar and as a file. */
 function TakeAway({ conference }: Pick<ProgrammeProps, "conference">) {
-  const { id: conferenceId, programmeFiles } = conference;
+  const { id: conferenceId, programmeFiles, internalFiles } = conference;
   const [isCalendarOpen, setCalendarOpen] = useState(false);
   const close = (): void => setCalendarOpen(false);
   return (
@@ -141,6 +143,9 @@ function TakeAway({ conference }: Pick<ProgrammeProps, "conference">) {
         {t("calendar.title")}
       </button>
       <ProgrammeDownload files={programmeFiles} className="button" />
+      <DownloadButton files={internalFiles.filter(({ kind }) => kind === "INTERNAL_PROGRAMME")} className="button">
+        <Icon name="download" /> {t("fileKind.INTERNAL_PROGRAMME")}
+      </DownloadButton>
       {isCalendarOpen && (
         <ErrorBoundary onClose={close}>
           <CalendarDialog conferenceId={conferenceId} onClose={close} />

@@ -76,7 +76,11 @@ function Sheet({ conference, document, reload }: SheetProps) {
           {t("sheet.print")}
         </button>
       </div>
-      <Downloads kind="CONCLUSIONS" files={conference.files} />
+      {document.publishedAt ? (
+        <Downloads kind="CONCLUSIONS" files={conference.files} />
+      ) : (
+        <Downloads kind="INTERNAL_CONCLUSIONS" files={conference.internalFiles} />
+      )}
       {!document.publishedAt && <p className="notice is-warning">{t("conclusionsDocument.draft")}</p>}
       {!document.isIntact && <p className="notice is-wrong">{t("conclusionsDocument.altered")}</p>}
       <header>

@@ -21,19 +21,18 @@ export function Discussions({ roundTableId: id, startsOpen }: DiscussionsProps) 
   });
   const lines = (data?.roundTable?.agendaItems ?? []).flatMap(({ position: number, title, breakout, ...item }) => [
     ...(breakout ? [{ ...breakout, title: t("files.breakoutOn", { number, title }) }] : []),
-    ...item.recommendations.map(({ id, symbol, title, commentFiles: files }) => ({
-      id,
-      files,
-      title: t("files.commentsOn", { symbol, title }),
-    })),
+    ...item.recommendations.flatMap(({ symbol, title, commentFiles, internalFiles }) => [
+      { files: commentFiles, title: t("files.commentsOn", { symbol, title }) },
+      { files: internalFiles, title: t("files.internalCommentsOn", { symbol, title }) },
+    ]),
   ]);
   const shown = lines.filter(({ files }) => files.length > 0);
   if (startsOpen && !error && shown.length === 0) return null;
   return (
     <details className="discussions" open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>{t("files.discussions")}</summary>
-      {shown.map(({ id, title, files }) => (
-        <Downloads key={id} kind={files[0]!.kind} title={title} files={files} />
+      {shown.map(({ title, files }) => (
+        <Downloads key={files[0]!.path} kind={files[0]!.kind} title={title} files={files} />
       ))}
       {data && shown.length === 0 && <p className="quiet">{t("files.noDiscussions")}</p>}
       {isOpen && !data && <Loading error={error} retry={execute} />}

@@ -23,7 +23,12 @@ export function FilesPage({ id }: { readonly id: string }) {
   });
   const conference = data?.conference;
   if (!conference) return <MissingPage isLoading={fetching} error={error} reason="refusal.NOT_FOUND" />;
-  const files = conference.files.filter(({ kind }) => kind !== "FOLLOW_UP" || conference.followUp.length > 0);
+  const files = [...conference.programmeFiles, ...conference.files, ...conference.internalFiles].filter(
+    ({ kind }) => !kind.endsWith("FOLLOW_UP") || conference.followUp.length > 0,
+  );
+  const consultations = conference.consultations.filter(
+    ({ files, internalFiles }) => files.length + internalFiles.length > 0,
+  );
   // Before the opening, every record would be empty.
   const recorded = conference.state === "PLANNED" ? [] : conference.roundTables;
   return (
@@ -37,9 +42,12 @@ export function FilesPage({ id }: { readonly id: string }) {
           <h2 id={id}>
             <bdi>{conference.title}</bdi>
           </h2>
-          <Downloads kind="PROGRAMME" files={conference.programmeFiles} />
+          <Downloads kind="PROGRAMME" files={files} />
+          <Downloads kind="INTERNAL_PROGRAMME" files={files} />
           <Downloads kind="CONCLUSIONS" files={files} />
+          <Downloads kind="INTERNAL_CONCLUSIONS" files={files} />
           <Downloads kind="FOLLOW_UP" files={files} />
+          <Downloads kind="INTERNAL_FOLLOW_UP" files={files} />
         </section>
         <Slides roundTables={conference.roundTables} />
         {recorded.map((roundTable) => (
@@ -59,12 +67,13 @@ export function FilesPage({ id }: { readonly id: string }) {
           </section>
         ))}
         <NegotiatingTexts texts={conference.recommendations} />
-        {conference.consultations.map((consultation) => (
+        {consultations.map((consultation) => (
           <section key={consultation.id} className="panel" aria-labelledby={consultation.id}>
             <h2 id={consultation.id}>
               <bdi>{consultation.title}</bdi>
             </h2>
             <Downloads kind="CONSULTATION" files={consultation.files} />
+            <Downloads kind="INTERNAL_CONSULTATION" files={consultation.internalFiles} />
           </section>
         ))}
         {conference.myParticipation?.isSecretariat && <Masthead id={id} />}

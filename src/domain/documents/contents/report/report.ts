@@ -13,13 +13,11 @@ import { itemHeading, type Meeting, readMeeting } from "./meeting-data.js";
 import { regionBlocks } from "./regions.js";
 import { splitBlocks } from "./splits.js";
 
-/** The report to send. It is the same for all at the round table, and names no delegation and no person. */
-export const readReport = (query: Query, locale: Locale): Promise<Document> => read(query, locale, false);
-
-/** The same with the attendance list, and with the ideas and unadopted texts that the reader may read. */
-export const readFullReport = (query: Query, locale: Locale): Promise<Document> => read(query, locale, true);
-
-async function read(query: Query, locale: Locale, isFull: boolean): Promise<Document> {
+/**
+ * The report to send is the same for all at the round table, and names no delegation and no person. The full one adds the
+ * attendance list, and the ideas and unadopted texts that the reader may read.
+ */
+export async function readReport(query: Query, locale: Locale, isFull: boolean): Promise<Document> {
   const meeting = await readMeeting(query);
   const internal = isFull ? await readInternal(query, meeting) : null;
   const wording = new Wording(locale, meeting.conference.timeZone);
@@ -35,7 +33,7 @@ async function read(query: Query, locale: Locale, isFull: boolean): Promise<Docu
     ...regionBlocks(meeting, internal?.regions ?? [], wording),
     ...attendanceBlocks(meeting.attendanceRecord, internal?.seats ?? [], wording),
   ]);
-  return { reference, pages: isFull ? { ...pages, smallPrint: [wording.text("report.fullFooter")] } : pages };
+  return { reference, pages };
 }
 
 /** What the round table did without splitting. */

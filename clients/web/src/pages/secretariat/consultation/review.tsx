@@ -73,6 +73,7 @@ function Published({ consultation, figures }: PublishedProps) {
       {!isPublic && (
         <div className="consultation no-print">
           <Downloads kind="CONSULTATION" files={consultation.files} />
+          <Downloads kind="INTERNAL_CONSULTATION" files={consultation.internalFiles} />
           <ReviewedAnswers consultation={consultation} themes={themes} />
         </div>
       )}

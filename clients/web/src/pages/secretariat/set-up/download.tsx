@@ -21,7 +21,7 @@ export function Download() {
     const { data, error } = await queryServer(client, StructureFileDocument, { id });
     const file = data?.conference?.setUpFile;
     setBusy(false);
-    if (file) saveFile(new Blob([file], { type: "application/json" }), `${series.code}-${number}.json`);
+    if (file) saveFile(new Blob([file], { type: "application/json" }), `internal-set-up-${series.code}-${number}.json`);
     else setProblem(error ? causeOf(error) : t("refusal.NOT_ENTITLED"));
   };
   return (
