@@ -14,7 +14,7 @@ import { Loading } from "../../../parts/frame/loading.js";
 import { Problem } from "../../../parts/problem.js";
 import { useDraft } from "../../../parts/forms/use-draft.js";
 import { useRoundTableQuery } from "../../../parts/requests/use-round-table-query.js";
-import { type Choices, labelOf, type Plan, planOf } from "./plan.js";
+import { type Choices, labelOf, planOf } from "./plan.js";
 import { RegionRows } from "./region-rows.js";
 import { StepFields, TotalField, type TypedSchedule, useSchedule } from "./schedule-fields.js";
 import { type EarlierSplit, type FailedLead, type NewLead, useAppointing, useSplitting } from "./use-splitting.js";
@@ -152,5 +152,47 @@ function Names({ earlier }: { readonly earlier: EarlierSplit }) {
         {t("action.hideNames")}
       </label>
     </div>
+  );
+}
+
+interface FailedLeadsProps extends Closable {
+  readonly leads: readonly FailedLead[];
+  readonly onRetry: () => Promise<void>;
+}
+
+function FailedLeads({ leads, onRetry, onClose }: FailedLeadsProps) {
+  const [isBusy, setBusy] = useState(false);
+  const retry = async (): Promise<void> => {
+    if (isBusy) return;
+    setBusy(true);
+    await onRetry();
+    setBusy(false);
+  };
+  return (
+    <Dialog
+      title={t("split.leadsFailed")}
+      onClose={onClose}
+      actions={
+        <>
+          <button type="button" className="button" onClick={onClose}>
+            {t("page.close")}
+          </button>
+          <button type="button" className="button is-main" aria-disabled={isBusy} onClick={() => void retry()}>
+            {t("split.appointAgain")}
+          </button>
+        </>
+      }
+    >
+      {leads.map(({ person, message }) => (
+        <p key={person.id} role="alert">
+          <b>
+            <bdi>{labelOf(person)}</bdi>
+          </b>
+          <br />
+          {message}
+        </p>
+      ))}
+      <p className="quiet">{t("split.leadsLater")}</p>
+    </Dialog>
   );
 }
