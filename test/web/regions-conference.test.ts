@@ -44,7 +44,7 @@ describeInBrowser("regions that have their round tables", () => {
 
     await step("the dialog says who lacks a seat, and that of a colleague closes", async () => {
       for (const page of [desk, colleague]) await chooseAction(page, "Item", "Split by region …");
-      await expectText(dialog, /stay in the plenary.*Institute and United States/);
+      await expectText(dialog, /stay in the plenary.*United States.*Institute/);
       await expectAccessible(desk, "the split");
       await hideNames.check();
       await confirm("Split into 2 regions");
