@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import { useServer } from "../support/server.js";
-import { endCodesOf, outsiders, people, type Person, signInViewers, type Viewers } from "../support/viewers.js";
+import { outsiders, people, type Person, signInViewers, type Viewers } from "../support/viewers.js";
 import type { Client } from "../support/client.js";
 import { buildConference } from "../support/conference.js";
 import { openSocket } from "../support/raw-responses.js";
