@@ -14,7 +14,7 @@ import { Loading } from "../../../parts/frame/loading.js";
 import { Problem } from "../../../parts/problem.js";
 import { useDraft } from "../../../parts/forms/use-draft.js";
 import { useRoundTableQuery } from "../../../parts/requests/use-round-table-query.js";
-import { type Choices, labelOf, type Plan, planOf } from "./plan.js";
+import { type Choices, labelOf, planOf } from "./plan.js";
 import { RegionRows } from "./region-rows.js";
 import { StepFields, TotalField, type TypedSchedule, useSchedule } from "./schedule-fields.js";
 import { type EarlierSplit, type FailedLead, type NewLead, useAppointing, useSplitting } from "./use-splitting.js";
@@ -84,7 +84,7 @@ function Proposal({ itemId, onSplit, onClose }: ProposalProps) {
       ) : (
         <Loading error={error} retry={refetch} />
       )}
-      <Names earlier={earlier} plan={plan} />
+      <Names earlier={earlier} />
     </Dialog>
   );
 }
@@ -141,27 +141,19 @@ function Question({ earlier, typed }: { readonly earlier: EarlierSplit; readonly
   );
 }
 
-function Names({ earlier, plan }: { readonly earlier: EarlierSplit; readonly plan: Plan | undefined }) {
+function Names({ earlier }: { readonly earlier: EarlierSplit }) {
   const { names } = useNewQuestion(earlier.hidesNames);
-  const hidesNames = earlier.hasIdeas ? earlier.hidesNames : names.text === "hidden";
+  const hidesNames = names.text === "hidden";
+  if (earlier.hasIdeas) return null;
   return (
     <div className="form">
-      {!earlier.hasIdeas && (
-        <label className="radio">
-          <input type="checkbox" checked={hidesNames} onChange={() => names.write(hidesNames ? "shown" : "hidden")} />
-          {t("action.hideNames")}
-        </label>
-      )}
-      {hidesNames && plan?.meeting.some(({ lead, newLead }) => lead ?? newLead) && (
-        <p className="notice is-warning" role="status" ref={showWarning}>
-          {t("lead.warning")}
-        </p>
-      )}
+      <label className="radio">
+        <input type="checkbox" checked={hidesNames} onChange={() => names.write(hidesNames ? "shown" : "hidden")} />
+        {t("action.hideNames")}
+      </label>
     </div>
   );
 }
-
-const showWarning = (element: HTMLElement | null): void => element?.scrollIntoView({ block: "nearest" });
 
 interface FailedLeadsProps extends Closable {
   readonly leads: readonly FailedLead[];
