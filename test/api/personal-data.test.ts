@@ -215,3 +215,16 @@ describe("people", () => {
     expect((await verifiedTrail(server, conference.id)).findings).toEqual([]);
   });
 });
+
+it("finds no idea by its hidden author for a member of the secretariat who has a seat there", async () => {
+  conference = await buildConference(server, { africanDelegations: 2 });
+  const { chair, agendaItemId, heads } = await openRoundTable(conference);
+  const [author, seated] = heads.values();
+  const impartial = await conference.as("secretariat");
+  await expectSuccess(impartial.mutate("changeStaff", { participationId: await idOf(seated), isSecretariat: true }));
+  await postIdea(author, await openBreakout(chair, agendaItemId, { hidesNames: true }), "Smugglers");
+  const byAuthor = `authorId: "${await idOf(author)}"`;
+  const idea = { kind: "IDEA", excerpt: "Smugglers" };
+  expect([await erasable(byAuthor, impartial), await erasable(byAuthor, seated)]).toEqual([[idea], []]);
+  expect(await erasable('text: "Smugglers"', seated)).toEqual([idea]);
+});

@@ -48,14 +48,18 @@ export class ErasableText {
   roundTableId!: string;
 }
 
-/** Returns the newest texts that match `tsquery` in one of their wordings, and that the author has written. */
+/**
+ * Returns the newest texts that match `tsquery` in one of their wordings, and that the author has written. An idea with a hidden
+ * name is found by its author only at the round tables of `namesSeenAt`.
+ */
 export function findErasableTexts(
   tx: EntityManager,
   conferenceId: string,
   tsquery: string | null,
   authorId: string | null,
+  namesSeenAt: readonly string[],
 ): Promise<ErasableText[]> {
-  return tx.query(FIND, [conferenceId, tsquery, authorId]);
+  return tx.query(FIND, [conferenceId, tsquery, authorId, namesSeenAt]);
 }
 
 // The expressions of `search_vector` are those of the indexes of the search. Without words, PostgreSQL drops these conditions.
@@ -82,7 +86,8 @@ const QUESTIONS = `
 const IDEAS = `
   SELECT id, 'IDEA', round_table_id, posted_at,
     CASE WHEN withdrawn_at IS NULL THEN (SELECT body FROM idea_wording WHERE idea_id = i.id ORDER BY number DESC LIMIT 1) END
-  FROM idea i WHERE ${HERE} AND ($3::uuid IS NULL OR id IN (SELECT idea_id FROM idea_wording WHERE author_id = $3))
+  FROM idea i WHERE ${HERE} AND ($3::uuid IS NULL OR id IN (SELECT idea_id FROM idea_wording WHERE author_id = $3)
+      AND (round_table_id = ANY($4::uuid[]) OR NOT (SELECT hides_names FROM breakout WHERE id = i.breakout_id)))
     AND ${found("id", "SELECT idea_id FROM idea_wording WHERE search_vector(body, locale) @@ $2")}`;
 
 /** Staff who type a text for a delegation, or copy it for a drafting group, are not its authors. */

@@ -9,7 +9,7 @@ import { Participation } from "../conference/participation.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { roundTableById } from "../round-table/round-table.loaders.js";
 import { ErasableText } from "./erasable-texts.js";
-import { PersonalDataRecord, PersonalDataRecordKind } from "./personal-data.entity.js";
+import { PersonalDataRecord } from "./personal-data.entity.js";
 import { mayManagePersonalData } from "./personal-data.policy.js";
 
 const PersonalDataRecordConnection = connectionOf(PersonalDataRecord, "PersonalDataRecord");
@@ -49,12 +49,13 @@ export class ErasableTextResolver {
 export class PersonalDataRecordResolver {
   @FieldResolver(() => Participation, {
     nullable: true,
-    description: "Who has done it; null in a practice copy, if it was done in the real conference.",
+    description:
+      "Who has done it. If a step in the real conference has reached this practice copy: the anonymised person, or null for a name.",
   })
-  async recordedBy(@Root() record: PersonalDataRecord, @Ctx() context: Context): Promise<Participation | null> {
-    const { kind, subjectId, recordedById } = record;
-    // Nobody can anonymise themselves.
-    const isOfCopy = kind === PersonalDataRecordKind.PERSON_ANONYMISED && recordedById === subjectId;
-    return recordedById === null || isOfCopy ? null : context.load(participationById, recordedById);
+  async recordedBy(
+    @Root() { recordedById }: PersonalDataRecord,
+    @Ctx() context: Context,
+  ): Promise<Participation | null> {
+    return recordedById === null ? null : context.load(participationById, recordedById);
   }
 }

@@ -5,6 +5,8 @@ import { isUuid } from "../../platform/kernel/ids.js";
 import { Conference } from "../../domain/conference/conference.entity.js";
 import { ErasableText, findErasableTexts, MAX_ERASABLE_TEXTS } from "../../domain/personal-data/erasable-texts.js";
 import { mayManagePersonalData } from "../../domain/personal-data/personal-data.policy.js";
+import { seesHiddenNamesIn } from "../../domain/round-table/admission.policy.js";
+import { admittedRoundTables } from "../../domain/round-table/round-table.loaders.js";
 import { readSearch } from "./search-words.rules.js";
 import { requireSearch } from "./search.fields.js";
 import { termsOf } from "./terms.js";
@@ -26,18 +28,21 @@ export class ErasableTextsResolver {
     @Arg("authorId", () => ID, {
       nullable: true,
       description:
-        "Only those that this participant has written, without questions that have no name and drafts typed for a delegation.",
+        "Only those that this participant has written, without questions that have no name, ideas whose names are hidden from the viewer, and drafts typed for a delegation.",
     })
     authorId: string | null,
     @Ctx() context: Context,
   ): Promise<ErasableText[]> {
     const search = text == null ? null : requireSearch(text);
     if (authorId != null && !isUuid(authorId)) return [];
+    const roundTableIds = authorId == null ? [] : (await admittedRoundTables(context, id)).map((table) => table.id);
+    const seesNames = await Promise.all(roundTableIds.map((roundTableId) => seesHiddenNamesIn(context, roundTableId)));
+    const namesSeenAt = roundTableIds.filter((_, index) => seesNames[index]);
     return context.reader.read(async (tx) => {
       const terms = search === null ? null : await termsOf(tx, readSearch(search));
       if (terms?.length === 0) return [];
       const tsquery = terms?.map(({ query }) => query).join(" & ") ?? null;
-      return findErasableTexts(tx, id, tsquery, authorId ?? null);
+      return findErasableTexts(tx, id, tsquery, authorId ?? null, namesSeenAt);
     });
   }
 }

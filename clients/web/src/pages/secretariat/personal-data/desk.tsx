@@ -47,7 +47,12 @@ function RecordList({ records: { nodes, totalCount } }: { readonly records: Reco
               {t(`privacy.${kind}`)} <bdi className="small quiet">{subjectId}</bdi>
             </span>
             <span className="small quiet">
-              <bdi>{recordedBy?.displayName ?? t("privacy.inOriginal")}</bdi> · {times.moment(recordedAt)}
+              <bdi>
+                {!recordedBy || (kind === "PERSON_ANONYMISED" && recordedBy.id === subjectId)
+                  ? t("privacy.inOriginal")
+                  : recordedBy.displayName}
+              </bdi>{" "}
+              · {times.moment(recordedAt)}
             </span>
           </li>
         ))}
