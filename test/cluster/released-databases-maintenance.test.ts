@@ -46,7 +46,9 @@ describe.each(RELEASES)("the database of release %s", (version) => {
     // A word of the titles stands for a name that this release has left behind.
     const { id: conferenceId } = data.conferences.nodes[0];
     const mentions = async () => {
-      const answer = await secretariat.run("NameMentions", { conferenceId, name: "River" });
+      const answer = await secretariat.send(
+        `{ conference(id: "${conferenceId}") { nameMentions(name: "River") { kind } } }`,
+      );
       return answer.data.conference.nameMentions.map(({ kind }) => kind).filter((kind) => kind !== "RECORD");
     };
     expect(await mentions()).toContain("CONFERENCE");
