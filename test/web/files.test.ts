@@ -79,7 +79,11 @@ describeInBrowser("files and the summary record", () => {
       await page.goto(new URL(`/en/table/${roundTable.id}/text/${textId}`, page.url()).href);
       await showTab(page, "comments");
       await page.getByText("Download the comments").click();
-      const [file] = await Promise.all([page.waitForEvent("download"), press("Download as CSV: All comments")]);
+      const [file] = await Promise.all([
+        page.waitForEvent("download"),
+        press("Download as CSV: Confidential: all comments"),
+      ]);
+      expect(file.suggestedFilename()).toMatch(/^internal-comments-/);
       expect(readFileSync(await file.path(), "utf8")).toContain("AO,Angola,,Well put.");
       await expectAccessible(page, "the comments as a file");
     });

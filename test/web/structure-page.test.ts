@@ -119,6 +119,7 @@ describeInBrowser("the secretariat's page for the structure", () => {
 
     await step("the set-up is downloaded", async () => {
       const [file] = await Promise.all([desk.page.waitForEvent("download"), desk.press("Download the set-up")]);
+      expect(file.suggestedFilename()).toMatch(/^internal-set-up-/);
       expect(JSON.parse(readFileSync(await file.path(), "utf8")).conference.title).toBe("Lakes");
     });
 

@@ -10,7 +10,7 @@ import { ApiTokenScope } from "./api-token.enums.js";
  */
 @ObjectType({
   description:
-    "A token for a program. It reads what the secretariat can read, and changes only what its scopes allow. The token itself is shown only when it is created.",
+    "A token for a program. It reads all round tables, but no answers to consultations, hidden authors or private drafts. It changes only what its scopes allow. The token itself is shown only when it is created.",
 })
 @guard(inherited)
 @Entity("api_token")
