@@ -90,7 +90,7 @@ describe("what a reader outside the secretariat gets of a consultation", () => {
     const refs = ["secretariat", ...READERS];
     const secretariat = await as("secretariat");
     const { token } = await secretariat.mutate("createApiToken", { conferenceId, name: "Results board" }, "token");
-    const clients = await Promise.all(refs.map((ref) => (ref === "API token" ? server.client(token) : as(ref))));
+    const clients = await Promise.all(refs.map(async (ref) => (ref === "API token" ? server.client(token) : as(ref))));
     const readAll = (): Promise<unknown[]> =>
       Promise.all(clients.map((client) => readEverything(client, conferenceId)));
     const closed = await readAll();
