@@ -20,6 +20,7 @@ import { SidePanel } from "./side-panel.js";
 import { StageBar } from "./stage-bar.js";
 import { StepBar } from "./step-bar.js";
 import { DeskProvider } from "./text/desk-provider.js";
+import { UnencryptedBar } from "./unencrypted-bar.js";
 import { Work } from "./work.js";
 import "./facilitator.css";
 
@@ -63,6 +64,7 @@ function Frame() {
     <div className="facilitator" data-phase-of-room={phase} data-panel-open={isOpen || undefined}>
       <Announcements />
       <Header />
+      <UnencryptedBar />
       <SplitBar showsWall={showsWall} />
       {showsWall ? (
         <Suspense fallback={null}>
