@@ -1,28 +1,33 @@
-import { randomInt } from "node:crypto";
 import type { QueryRunner } from "typeorm";
 
 interface GivenSeats {
   readonly conferenceId: string;
   readonly roundTableId: string;
   readonly seatIds: string[];
+  readonly isTrailClosed: boolean;
 }
 
 /**
  * Ends the seats that splits have given to observers at round tables with items of their own. The audit trail has a hash of
- * the seats, so an event records the change. A closed trail takes none, so its conference stays as it is.
+ * the seats, so an event records the change. A closed trail takes none, so there the seat stays, but admits nobody.
  */
 export class EndSeatsOfSplits1799551000001 {
   name = "EndSeatsOfSplits1799551000001";
 
   async up(runner: QueryRunner): Promise<void> {
+    await runner.query("ALTER TABLE seat ADD admits boolean NOT NULL DEFAULT true");
     const given: GivenSeats[] = await runner.query(GIVEN_BY_SPLITS);
-    for (const { conferenceId, roundTableId: id, seatIds } of given) {
+    for (const { conferenceId, roundTableId: id, seatIds, isTrailClosed } of given) {
+      if (isTrailClosed) {
+        await runner.query("UPDATE seat SET admits = false WHERE id = ANY($1)", [seatIds]);
+        continue;
+      }
       const readHash = async (): Promise<string> => ((await runner.query(HASH, [id])) as [{ hash: string }])[0].hash;
       const before = await readHash();
       await runner.query(CHECK_OUT, [seatIds]);
       await runner.query("UPDATE seat SET ended_at = clock_timestamp() WHERE id = ANY($1)", [seatIds]);
       const record = { content: [{ kind: "seats", id, before, after: await readHash() }] };
-      await runner.query(PUBLISH, [conferenceId, randomInt(1, 2 ** 31), JSON.stringify(record)]);
+      await runner.query(PUBLISH, [conferenceId, JSON.stringify(record)]);
     }
   }
 }
@@ -33,7 +38,7 @@ const LAST_EVENTS = "'SPLIT_CHANGED', 'ROUND_TABLES_CHANGED', 'DELEGATION_CHANGE
 /** Old events are only in the audit trail. A seat in a drafting group ends with that at the round table of its text. */
 const GIVEN_BY_SPLITS = `
   WITH observer AS (
-    SELECT s.* FROM seat s JOIN live_topic l ON l.topic_id = s.conference_id AND NOT l.is_trail_closed
+    SELECT s.* FROM seat s
     WHERE s.table_kind = 'REGIONAL' AND s.delegation_kind = 'OBSERVER' AND s.began_at IS NOT NULL AND s.ended_at IS NULL
       AND EXISTS (SELECT FROM agenda_item WHERE round_table_id = s.round_table_id AND plenary_item_id IS NULL)
   ), event AS (
@@ -47,7 +52,8 @@ const GIVEN_BY_SPLITS = `
         SELECT max(seq) FROM event WHERE topic_id = s.round_table_id AND body -> 'seatedIds' @> to_jsonb(s.delegation_id))
       ORDER BY seq LIMIT 1)
   )
-  SELECT s.conference_id AS "conferenceId", s.round_table_id AS "roundTableId", array_agg(s.id) AS "seatIds"
+  SELECT s.conference_id AS "conferenceId", s.round_table_id AS "roundTableId", array_agg(s.id) AS "seatIds",
+    (SELECT is_trail_closed FROM live_topic WHERE topic_id = s.conference_id) AS "isTrailClosed"
   FROM given JOIN seat s ON s.delegation_id = given.delegation_id AND s.ended_at IS NULL
   WHERE s.id = given.id OR s.round_table_id IN (
     SELECT g.round_table_id FROM drafting_group g JOIN recommendation r ON r.id = g.origin_id
@@ -72,9 +78,9 @@ const CHECK_OUT = `
 
 const PUBLISH = `
   WITH topic AS (
-    UPDATE live_topic t SET last_seq = t.last_seq + 1, mark = $2 FROM live_topic earlier
+    UPDATE live_topic t SET last_seq = t.last_seq + 1, mark = 1 + floor(random() * 2147483646) FROM live_topic earlier
     WHERE t.topic_id = $1 AND earlier.topic_id = t.topic_id RETURNING t.topic_id, t.last_seq, t.mark, earlier.mark AS prior
   )
   INSERT INTO live_event (scope_id, topic_id, seq, mark, prior, kind, body, record)
-  SELECT topic_id, topic_id, last_seq, mark, prior, 'ROUND_TABLES_CHANGED', jsonb_build_object('conferenceId', topic_id), $3::jsonb
+  SELECT topic_id, topic_id, last_seq, mark, prior, 'ROUND_TABLES_CHANGED', jsonb_build_object('conferenceId', topic_id), $2::jsonb
   FROM topic`;

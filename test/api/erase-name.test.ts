@@ -209,8 +209,12 @@ describe("erasing a name", () => {
     expect(await other.secretariat.mutate("eraseName", input)).toMatchObject({ code: "NOT_FOUND" });
     expect(await secretariat.mutate("eraseName", { ...input, name: " " })).toMatchObject({ code: "INVALID_INPUT" });
 
-    for (const _ of ["first", "repeat"]) await asPage(secretariat, "PersonalDataEraseName", { input });
     const [ofCopy, copyId] = [await server.signIn(copy.access[0].accessCode), copy.conference.id];
+    const keptMentionIds = (await mentionsOf(secretariat, conferenceId, "Ada Guest")).map(({ mentionId }) => mentionId);
+    await change(secretariat, "eraseName", { ...input, keptMentionIds });
+    expect((await titles(ofCopy, copyId))[1]).toBe("With Ada Guest");
+
+    for (const _ of ["first", "repeat"]) await asPage(secretariat, "PersonalDataEraseName", { input });
     expect(await titles()).toEqual(["For [erased]", "With [erased]"]);
     expect((await titles(ofCopy, copyId)).join()).not.toContain("Guest");
     expect(await other.titles()).toEqual(["For Ada Guest", "With Ada Guest"]);

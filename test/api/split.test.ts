@@ -98,13 +98,13 @@ it("a quick meeting splits into the suggested regions, works there, returns, spl
     expect((await item(africa.agendaItemId, "breakout { question }")).breakout.question).toBe("What holds us back?");
   });
 
-  await step("a lead runs the region, sees hidden names and votes", async () => {
+  await step("a lead runs the region, sees no hidden names, and votes", async () => {
     const participationId = await participationOf(kenya);
     await change(chair, "appoint", { roundTableId: africa.roundTableId, participationId, role: "VICE_CHAIR" });
     ideaId = await postIdea(zambia, africa.breakoutId, "Our ports have no scanners.");
     const authorFor = async (client: Client) =>
       (await readNode(client, ideaId, "Idea", "delegation { name }")).delegation;
-    expect([await authorFor(kenya), await authorFor(nigeria)]).toEqual([{ name: "Zambia" }, null]);
+    expect(await Promise.all([chair, kenya, nigeria].map(authorFor))).toEqual([{ name: "Zambia" }, null, null]);
     [topicId] = (await rank(kenya, kenya, africa, ["Ports", "Training"])).topicIds as [string];
     await rank(chair, france, europe, ["ports.", "Databases"]);
     await declare(chair, await voteFor(chair, [france], await proposeText(france, europe, "Registers")));

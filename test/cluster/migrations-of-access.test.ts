@@ -1,4 +1,4 @@
-// Covers: migrations/ domain/split/prepare-regions.ts
+// Covers: migrations/ domain/split/prepare-regions.ts domain/round-table/chair/
 import { afterEach, beforeEach, expect, it } from "@jest/globals";
 import { migrate } from "../../src/platform/database/migrate.js";
 import { dataSourceOptions } from "../../src/server/data-source.js";
@@ -12,7 +12,8 @@ let app;
 beforeEach(async () => void (app = await startApp()));
 afterEach(() => app.close());
 
-async function migrateAgain(name) {
+async function migrateAgain(name, column?) {
+  if (column) await app.sql(`ALTER TABLE ${column.replace(".", " DROP ")}`);
   await app.sql("DELETE FROM migration WHERE starts_with(name, $1)", [name]);
   expect(await migrate(dataSourceOptions(app.config.databaseUrl))).toEqual([expect.stringContaining(name)]);
 }
@@ -58,19 +59,61 @@ it.each([
     );
   await setOrigins(plenaryIds);
   const { AFRICA: africa } = await split(secretariat, agendaItem.id);
-  await migrateAgain("EndSeatsOfSplits");
+  await migrateAgain("EndSeatsOfSplits", "seat.admits");
   expect(await presentAt(observer, africa)).toBe("org");
   await setOrigins([]);
 
+  const closeTrail = (isClosed) =>
+    app.sql("UPDATE live_topic SET is_trail_closed = $2 WHERE topic_id = $1", [conferenceId, isClosed]);
+  await waitForCompleteTrail(app, conferenceId);
+  await closeTrail(true);
+  await migrateAgain("EndSeatsOfSplits", "seat.admits");
+  expect(await read(observer, "roundTable", tables.africa, "id")).toBeNull();
+  expect(await read(observer, "roundTable", tables.americas, "id")).not.toBeNull();
+  await closeTrail(false);
+  expect((await verifiedTrail(app, conferenceId)).findings).toEqual([]);
+
   await age(conferenceId);
-  await migrateAgain("EndSeatsOfSplits");
+  await migrateAgain("EndSeatsOfSplits", "seat.admits");
   expect(await seats()).toEqual(onPurpose);
   expect(await read(observer, "roundTable", tables.africa, "id")).toBeNull();
   await change(secretariat, "changeSeats", { roundTableId: tables.africa, seatDelegationIds: [idOf("org")] });
-  await migrateAgain("EndSeatsOfSplits");
+  await migrateAgain("EndSeatsOfSplits", "seat.admits");
   expect(await presentAt(observer, africa)).toBe("");
   expect((await verifiedTrail(app, conferenceId)).findings).toEqual([]);
 });
+
+it.each(["withdrawDelegate", "an upgrade"])(
+  "%s ends a withdrawn lead's offices, also in a drafting group",
+  async (by) => {
+    const { conference, secretariat, tables, idOf } = await buildStructure(app);
+    await change(secretariat, "openRoundTable", { roundTableId: tables.plenary });
+    const { AFRICA: africa } = await split(secretariat, (await agendaItemIds(secretariat, tables.plenary))[0]);
+    const people = await Promise.all(["zm", "ke", "ng"].map((country) => conference.as(`head-${country}`)));
+    const own = async (client) =>
+      (await client.send("{ viewer { participations { id delegate { id } } } }")).data.viewer.participations[0];
+    const [lead, rapporteur, later] = await Promise.all(people.map(own));
+    const appoint = ({ id }, role) =>
+      change(secretariat, "appoint", { roundTableId: tables.africa, participationId: id, role });
+    await appoint(lead, "VICE_CHAIR");
+    await appoint(rapporteur, "RAPPORTEUR");
+    const text = { agendaItemId: africa.agendaItemId, title: "Ports", text: "Urges checks.", isChairsText: true };
+    const { recommendation } = await change(secretariat, "proposeRecommendation", text, "recommendation { id }");
+    await change(secretariat, "formDraftingGroup", {
+      recommendationId: recommendation.id,
+      delegationIds: [idOf("ke"), idOf("ng")],
+    });
+    for (const { delegate } of [lead, rapporteur, later])
+      if (by === "withdrawDelegate") await change(secretariat, by, { delegateId: delegate.id });
+      else await app.sql("UPDATE delegate SET withdrawn_at = clock_timestamp() WHERE id = $1", [delegate.id]);
+    await appoint(later, "VICE_CHAIR");
+    if (by === "an upgrade") await migrateAgain("EndLeadsOfWithdrawn");
+    const offices = async ({ id }) =>
+      (await app.sql("SELECT FROM appointment WHERE participation_id = $1 AND ended_at IS NULL", [id])).length;
+    expect(await Promise.all([lead, rapporteur, later].map(offices))).toEqual([0, 2, 1]);
+    expect((await people[0].send("{ viewer { id } }")).data).toBeUndefined();
+  },
+);
 
 it.each([
   ["its events", async () => {}],
@@ -82,8 +125,7 @@ it.each([
     ids.push(await openBreakout(secretariat, itemId, { hidesNames: index > 0 }));
   await change(secretariat, "changeBreakout", { breakoutId: ids[2], hidesNames: false });
   await age(conferenceId);
-  await app.sql("ALTER TABLE breakout DROP has_hidden_names");
-  await migrateAgain("RememberHiddenNames");
+  await migrateAgain("RememberHiddenNames", "breakout.has_hidden_names");
   const head = await conference.as("head-zm");
   const post = (breakoutId) => outcomeOf(head, "postIdea", { breakoutId, kind: "REQUEST", body: "Fuel", locale: "EN" });
   expect(await Promise.all(ids.map(post))).toEqual(["OK", "OK", "NAMES_SETTING_CHANGED"]);

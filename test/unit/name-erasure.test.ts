@@ -10,6 +10,11 @@ it.each([
   ["أحمد علي", "كلمة لاحمد علي", "كلمة [erased]"],
   ["王伟", "王伟主任", "[erased]主任"],
   ["Will", "Will will speak", "[erased] will speak"],
+  ['Robert "Bob" Smith', 'Robert "Bob" Smith, or Robert Smith', "[erased], or [erased]"],
+  ["Aya Koné (Mali)", "With Aya Koné (Mali) and Mali, Aya Koné.", "With [erased] and Mali, [erased]."],
+  ["Aya Koné / UNEP", "Aya Koné / UNEP; Koné Aya", "[erased]; [erased]"],
+  ["M. K. Gandhi", "M. K. Gandhi, M.K. Gandhi", "[erased], [erased]"],
+  ["Koné, Aya", "Ms Koné, Aya and aya.kone", "Ms [erased] and [erased]"],
 ])("erases %s in “%s”", (name, text, erased) => {
   expect(new Name(name).eraseIn(text)).toBe(erased);
 });
@@ -17,6 +22,8 @@ it.each([
 it.each([
   ["Aya Koné", "Maya Koné; Aya Konéba; Ms Koné"],
   ["Ali", "Alignment in Mali"],
+  ["Paul Martin", "Anna Martin, Paul Weber; Martin, Paul Weber; with Paul, Martin and Anna"],
+  ["Grace Hope", "We hope. Grace is here."],
   ["A", "Room A"],
   ["?", "Why?"],
   ["[anonymised]", "[anonymised]"],
@@ -34,4 +41,12 @@ it("replaces a translation in another script only if its own original has the na
     { text: "[erased]", translations: { ar: "[erased]", fr: "La présidente" } },
     options[1],
   ]);
+});
+
+it.each([
+  ["آية كوني", { text: "Keynote", translations: { ar: "كلمة آية كوني", fr: "Discours" } }, "آية كوني"],
+  ["Aya Koné", { text: "كلمة", translations: { en: "Keynote of Aya Koné" } }, "Aya Koné"],
+  ["Aya Koné", { en: "Welcome", fr: "Bienvenue à Aya Koné", ar: "أهلاً" }, "Aya Koné"],
+])("changes no other wording if only one translation has %s", (name, value, written) => {
+  expect(JSON.stringify(new Name(name).eraseIn(value))).toBe(JSON.stringify(value).replace(written, "[erased]"));
 });

@@ -55,7 +55,6 @@ describeInBrowser("regions that have their round tables", () => {
       await expectText(observer.locator("main"), /The regions are meeting/);
       await expectText(desk.locator(".split-wall > .notice"), /United States/);
       await change(secretariat, "changeSeats", { roundTableId: tables.americas, seatDelegationIds: [idOf("org")] });
-      await observer.reload();
       await observer.waitForURL(`**/table/${tables.americas}`);
     });
 

@@ -66,7 +66,7 @@ export const admissionsOf = (condition: string): string => `
   JOIN round_table t ON t.conference_id = p.conference_id
   LEFT JOIN delegate d ON d.participation_id = p.id AND d.withdrawn_at IS NULL
   LEFT JOIN delegation n ON n.id = d.delegation_id
-  LEFT JOIN seat s ON s.round_table_id = t.id AND s.delegation_id = d.delegation_id AND s.ended_at IS NULL
+  LEFT JOIN seat s ON s.round_table_id = t.id AND s.delegation_id = d.delegation_id AND s.ended_at IS NULL AND s.admits
   LEFT JOIN LATERAL (
     SELECT array_agg(a.role) AS roles FROM appointment a
     WHERE a.round_table_id = t.id AND a.participation_id = p.id AND a.ended_at IS NULL

@@ -19,7 +19,7 @@ import { NameMentionKind } from "./name-mention.types.js";
 import { writeErased } from "./write-erased.js";
 
 export interface NameErasure extends Sought {
-  readonly keptMentionIds: readonly string[];
+  readonly isKept: (mention: Mention) => boolean;
   /** Runs when the conference is locked. Refuses a viewer who has left the secretariat meanwhile. */
   readonly findRecorder: (tx: Transaction) => Promise<Recorder>;
 }
@@ -27,9 +27,8 @@ export interface NameErasure extends Sought {
 /** Erases a name in all typed fields of a conference. It searches before it locks, because the locks stop all votes. */
 export async function eraseName(tx: Transaction, erasure: NameErasure, onChange: ConferenceChangeHook): Promise<void> {
   const { conferenceId, name } = erasure;
-  const keptIds = new Set(erasure.keptMentionIds);
   const found = (await findMentions(tx, erasure)).filter(
-    ({ kind, mentionId }) => kind !== NameMentionKind.RECORD && !keptIds.has(mentionId),
+    (mention) => mention.kind !== NameMentionKind.RECORD && !erasure.isKept(mention),
   );
   if (found.length === 0) return;
   await holdStructure(tx, conferenceId, "write");

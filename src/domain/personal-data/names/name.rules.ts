@@ -3,7 +3,10 @@ import type { Json } from "../../../platform/kernel/json.js";
 import { ERASED } from "../../erased.rules.js";
 
 const TITLES = /^(?:(?:[HS]\. ?E\.|(?:Amb|Ambassador|Dr|Dra|Hon|M|Mme|Mr|Mrs|Ms|Prof|Sr|Sra)\.?) +)+/i;
-const BETWEEN_WORDS = /^[\s,.'’\-\u2010\u2011]{1,4}$/;
+/** What people add to a name: a nickname in quotation marks, or their country in brackets or after a slash. */
+const ADDITIONS = /\([^)]*\)|\[[^\]]*\]|["“«][^"”»]*["”»]|[/|].*/g;
+const BETWEEN_WORDS = /^(?:[\s'’\-\u2010\u2011]{1,4}|\.)$/;
+const AFTER_INITIAL = /^\.[\s\-\u2010\u2011]{1,3}$/;
 const ARABIC = /\p{Script=Arabic}/u;
 const ARABIC_PARTICLE = /^[وف]?[بلك]?$/;
 const WITHOUT_SPACES = /^[\p{Script=Han}\p{Script=Hangul}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Thai}]+$/u;
@@ -13,14 +16,29 @@ const LANGUAGE = /^(?:ar|en|es|fr)$/;
 
 type JsonObject = { readonly [key: string]: Json };
 
+/** One way to write a name. */
+interface Form {
+  readonly words: readonly string[];
+  /** For each word, whether the name itself has punctuation before it. */
+  readonly followsMarks: readonly boolean[];
+  /** The bracket or quotation mark at its end. */
+  readonly tail: string;
+}
+
 /** Finds the name of a person as whole words: in any case, with or without accents and titles, also family name first. */
 export class Name {
+  /** The longest comes first. */
+  private readonly forms: readonly Form[];
+  /** Those of the shortest form. */
   private readonly words: readonly string[];
 
   constructor(private readonly written: string) {
-    const short = placedWordsOf(written.replace(TITLES, ""));
-    const words = (short.length > 1 ? short : placedWordsOf(written)).map(({ word }) => plainOf(word));
-    this.words = NO_NAME.test(words.join(" ")) ? [] : words;
+    const plain = written.replaceAll(ADDITIONS, " ").trim();
+    const shorter = [written.replace(TITLES, ""), plain, plain.replace(TITLES, "")].map(formOf);
+    const forms = [formOf(written), ...shorter.filter(({ words }) => words.length > 1)];
+    const distinct = new Map(forms.map((form) => [form.words.join(" "), form]));
+    this.forms = [...distinct].flatMap(([words, form]) => (NO_NAME.test(words) ? [] : form));
+    this.words = this.forms.at(-1)?.words ?? [];
   }
 
   /** Returns where a text has the name, from its start to its end. */
@@ -31,11 +49,11 @@ export class Name {
       return placedWordsOf(text, new RegExp(this.written, "gu")).map(({ start, end }) => ({ start, end }));
     const all = placedWordsOf(text);
     const places: Omit<PlacedWord, "word">[] = [];
-    for (let index = 0; index + this.words.length <= all.length; index++) {
-      const run = all.slice(index, index + this.words.length);
-      if (!this.isWrittenAs(run, text)) continue;
-      places.push({ start: run[0]!.start, end: run.at(-1)!.end });
-      index += run.length - 1;
+    for (let index = 0; index < all.length; index++) {
+      const form = this.forms.find((candidate) => this.isAt(candidate, all, index, text));
+      if (!form) continue;
+      const [{ start }, { end }] = [all[index]!, all[(index += form.words.length - 1)]!];
+      places.push({ start, end: end + (text.startsWith(form.tail, end) ? form.tail.length : 0) });
     }
     return places;
   }
@@ -71,13 +89,18 @@ export class Name {
     return erased;
   }
 
-  /** A wording in another script spells the name in a way that nobody can know, so one that had the name replaces it. */
+  /**
+   * A translation in another script spells the name in a way that nobody can know, so the erased original replaces it. Without
+   * an original, most wordings must have the name. An original is never replaced.
+   */
   private eraseInWordings(wordings: Readonly<Record<string, string>>): Record<string, string> {
-    const [found] = this.wordingsIn(wordings);
+    const { original } = wordings;
+    const named = this.wordingsIn(original ?? wordings);
+    const isCertain = named.length * 2 > (original === undefined ? Object.keys(wordings).length : 1);
     const erase = (text: string): string => {
       const erased = this.eraseInText(text);
       const hidesName = ARABIC.test(text) !== ARABIC.test(this.written) && !erased.includes(ERASED);
-      return found !== undefined && hidesName ? this.eraseInText(found) : erased;
+      return isCertain && hidesName ? this.eraseInText(named[0]!) : erased;
     };
     return Object.fromEntries(Object.entries(wordings).map(([key, text]) => [key, erase(text)]));
   }
@@ -88,21 +111,44 @@ export class Name {
     return kept.join(ERASED);
   }
 
-  private isWrittenAs(run: readonly PlacedWord[], text: string): boolean {
-    const { words, written } = this;
+  private isAt(form: Form, all: readonly PlacedWord[], index: number, text: string): boolean {
+    const { words, followsMarks } = form;
+    const run = all.slice(index, index + words.length);
+    if (run.length < words.length) return false;
     // Somebody called Will or May is not in "will" or "may".
-    if (words.length === 1 && /^\p{Ll}+$/u.test(run[0]!.word) && /\p{Lu}/u.test(written)) return false;
-    if (run.some(({ start }, index) => index > 0 && !BETWEEN_WORDS.test(text.slice(run[index - 1]!.end, start))))
-      return false;
-    const plain = run.map(({ word }) => plainOf(word));
+    if (words.length === 1 && /^\p{Ll}+$/u.test(run[0]!.word) && /\p{Lu}/u.test(this.written)) return false;
+    const gapBefore = (place: number): string => text.slice(all[place - 1]?.end, all[place]?.start);
+    // Paul Martin is not in "Anna Martin, Paul Weber".
+    const isOtherName = (place: number, gap: string): boolean =>
+      gap.trim() === "" && /^\p{Lu}/u.test(all[place]?.word ?? "") && !TITLES.test(`${all[place]!.word} `);
+    const [before, after] = [index - 1, index + words.length];
+    const isJoined = (offset: number, own: number): boolean => {
+      const gap = gapBefore(index + offset);
+      if (BETWEEN_WORDS.test(gap) || (run[offset - 1]!.word.length <= 2 && AFTER_INITIAL.test(gap))) return true;
+      if (own > 0) return followsMarks[own]! && gap.length <= 5;
+      return /^, *$/.test(gap) && !isOtherName(before, gapBefore(index)) && !isOtherName(after, gapBefore(after));
+    };
     // One Arabic word with a letter before it is often another word.
-    const isSame = (word: string, own: string, index: number): boolean =>
+    const isSame = (word: string, own: string, offset: number): boolean =>
       word === own ||
-      (index === 0 && words.length > 1 && word.endsWith(own) && ARABIC_PARTICLE.test(word.slice(0, -own.length)));
-    return words.some((_, first) =>
-      plain.every((word, index) => isSame(word, words[(first + index) % words.length]!, index)),
-    );
+      (offset === 0 && words.length > 1 && word.endsWith(own) && ARABIC_PARTICLE.test(word.slice(0, -own.length)));
+    const plain = run.map(({ word }) => plainOf(word));
+    const beginsWith = (first: number): boolean =>
+      plain.every((word, offset) => {
+        const own = (first + offset) % words.length;
+        return isSame(word, words[own]!, offset) && (offset === 0 || isJoined(offset, own));
+      });
+    return words === this.words ? words.some((_, first) => beginsWith(first)) : beginsWith(0);
   }
+}
+
+function formOf(written: string): Form {
+  const placed = placedWordsOf(written);
+  return {
+    words: placed.map(({ word }) => plainOf(word)),
+    followsMarks: placed.map(({ start }, index) => !BETWEEN_WORDS.test(written.slice(placed[index - 1]?.end, start))),
+    tail: /[)\]"”»]?$/.exec(written)![0],
+  };
 }
 
 function isByLanguage(value: Json): value is Record<string, string> {

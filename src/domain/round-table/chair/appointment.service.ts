@@ -149,8 +149,8 @@ export async function endAppointment(
 }
 
 /**
- * Returns the appointments at these round tables that end when one of these delegates loses the seat there: the lead of a region
- * that has met in a split, and the chair of a drafting group, unless also an officer of the round table that formed it.
+ * Returns the appointments that end when one of these delegates loses the seat at these round tables: the lead of a region that
+ * has met in a split, and those in drafting groups, unless the person stays an officer of the round table that formed the group.
  */
 export async function appointmentsAsDelegates(
   tx: EntityManager,
@@ -158,12 +158,17 @@ export async function appointmentsAsDelegates(
   delegateIds: readonly string[],
 ): Promise<Appointment[]> {
   const rows: { id: string }[] = await tx.query(
-    `SELECT a.id FROM appointment a JOIN delegate d USING (participation_id)
-     LEFT JOIN drafting_group g ON g.round_table_id = a.round_table_id LEFT JOIN recommendation r ON r.id = g.origin_id
-     WHERE a.round_table_id = ANY($1) AND a.ended_at IS NULL AND d.id = ANY($2) AND d.withdrawn_at IS NULL
-       AND CASE WHEN r.id IS NULL
-         THEN a.role = 'VICE_CHAIR' AND EXISTS (SELECT FROM agenda_item WHERE round_table_id = a.round_table_id AND plenary_item_id IS NOT NULL)
-         ELSE NOT EXISTS (SELECT FROM appointment WHERE round_table_id = r.round_table_id AND participation_id = a.participation_id AND ended_at IS NULL) END`,
+    `WITH held AS (
+       SELECT a.*, r.round_table_id AS parent_id, r.id IS NULL AND a.role = 'VICE_CHAIR'
+         AND EXISTS (SELECT FROM agenda_item WHERE round_table_id = a.round_table_id AND plenary_item_id IS NOT NULL) AS is_lead
+       FROM delegate d JOIN appointment a ON a.participation_id = d.participation_id AND a.ended_at IS NULL
+       LEFT JOIN drafting_group g ON g.round_table_id = a.round_table_id LEFT JOIN recommendation r ON r.id = g.origin_id
+       WHERE d.id = ANY($2) AND d.withdrawn_at IS NULL
+     )
+     SELECT id FROM held a WHERE is_lead AND round_table_id = ANY($1)
+       OR parent_id IS NOT NULL AND (round_table_id = ANY($1) OR parent_id = ANY($1)) AND NOT EXISTS (
+         SELECT FROM held p WHERE p.round_table_id = a.parent_id AND p.participation_id = a.participation_id
+           AND NOT (p.is_lead AND p.round_table_id = ANY($1)))`,
     [roundTableIds, delegateIds],
   );
   return rows.length === 0

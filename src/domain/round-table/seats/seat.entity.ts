@@ -62,6 +62,10 @@ export class Seat {
   @DeleteDateColumn({ type: "timestamptz" })
   endedAt!: Date | null;
 
+  /** False for a seat that an upgrade could not end, because the audit trail was closed. It lets nobody read. */
+  @Column({ type: "boolean", default: true })
+  admits!: boolean;
+
   /** Both are set while the delegation calls the chair. */
   @Column({ type: "text", nullable: true })
   callReason!: CallReason | null;

@@ -94,7 +94,7 @@ async function endDelegateChairs(change: StructureChange, ending: readonly SeatR
       delegates.map(({ id }) => id),
     );
     for (const appointment of appointments) {
-      const access = await lockRoundTable(tx, viewer, roundTableId, "write");
+      const access = await lockRoundTable(tx, viewer, appointment.roundTableId, "write");
       await requireTokenRemovesNoStaff(change, [appointment.participationId]);
       await endAppointment(tx, codes, access, appointment);
     }

@@ -3,7 +3,7 @@ import { useLocation } from "wouter";
 import { OwnRoundTableDocument } from "../../api/generated/session.js";
 import { queryServer } from "../../live/repeated-queries.js";
 import { locale } from "../../messages/messages.js";
-import { useApp, useFeedState } from "../../parts/app-context.js";
+import { useApp, useFeed, useFeedState } from "../../parts/app-context.js";
 import { mustMove, type Place } from "./destination.js";
 import { changeMoves, draftsOn, readMoves } from "./moves.js";
 
@@ -30,6 +30,16 @@ export function useMoving(roundTable: MovingRoundTable | undefined): void {
   useEffect(() => {
     if (ended && conferenceId) void queryServer(api.urql, OwnRoundTableDocument, { locale: locale() }, Infinity);
   }, [api, ended, conferenceId]);
+  // Whoever waits in a split plenary can be given a seat in a region.
+  const feed = useFeed();
+  const isWaiting = roundTable?.kind === "PLENARY" && roundTable.state === "SUSPENDED";
+  useEffect(() => {
+    if (!isWaiting) return;
+    return feed.onEvent(({ __typename }) => {
+      if (__typename === "RoundTablesChangedEvent")
+        void queryServer(api.urql, OwnRoundTableDocument, { locale: locale() }, Infinity);
+    });
+  }, [api, feed, isWaiting]);
   useEffect(() => {
     const own = roundTable?.conference.myRoundTable;
     if (!own || !conferenceId) return;

@@ -198,7 +198,18 @@ function SpeakersField({ speakers, nameless, onChange }: SpeakersFieldProps) {
               <span className="unseen"> {name}</span>
             </button>
           )}
-          {participationId !== null && <p className="small quiet">{t("presentation.edit.linked", { name })}</p>}
+          {participationId !== null && (
+            <p className="small quiet">
+              {t("presentation.edit.linked", { name })}{" "}
+              <button
+                type="button"
+                className="button is-small is-plain"
+                onClick={() => change(index, { participationId: null })}
+              >
+                {t("presentation.edit.namesake")}
+              </button>
+            </p>
+          )}
         </div>
       ))}
       <Problem message={nameless >= 0 ? t("presentation.edit.needsName", { number: nameless + 1 }) : null} />

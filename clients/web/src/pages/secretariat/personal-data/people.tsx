@@ -52,13 +52,7 @@ export function People({ conferenceId, onShowTexts, onChanged }: PeopleProps) {
       <h2 id="privacy-people">{t("privacy.people")}</h2>
       <label className="search">
         {t("privacy.findPerson")}
-        <input
-          type="search"
-          dir="auto"
-          maxLength={200}
-          value={typed}
-          onInput={({ currentTarget }) => setTyped(currentTarget.value)}
-        />
+        <input type="search" dir="auto" value={typed} onInput={({ currentTarget }) => setTyped(currentTarget.value)} />
       </label>
       {!participants && <Loading error={error} retry={reload} />}
       <p className="quiet small" role="status">
