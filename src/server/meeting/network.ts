@@ -96,6 +96,7 @@ export class MeetingNetwork {
       case "certificate":
         return [
           `The connection is encrypted. The certificate is valid until ${this.certificate!.expiresAt.toISOString()}.`,
+          "Hold secret ballots only if phones trust it, and so give no warning.",
         ];
       case "self-signed":
         return [

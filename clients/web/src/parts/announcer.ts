@@ -18,6 +18,12 @@ export function announce(region: "say-now" | "say-politely", text: string): void
   element.textContent = element.textContent === text ? `${text}\u00a0` : text;
 }
 
+/** The next user of a device must not hear what the last one was told. */
+export function clearAnnouncements(): void {
+  waiting = null;
+  for (const region of ["say-now", "say-politely"]) document.getElementById(region)?.replaceChildren();
+}
+
 /** Announces figures that change often: at most every 15 seconds, and only the latest. */
 export function announceFigures(text: string): void {
   waiting = text;

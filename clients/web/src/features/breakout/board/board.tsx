@@ -60,7 +60,8 @@ function Lead() {
         {question.label}
         {authors.size > 0 && (
           <span>
-            {t("breakout.ideaCount", { count: breakout.ideas.size })} {t("board.from", { count: authors.size })}.{" "}
+            {t("breakout.ideaCount", { count: breakout.ideas.size })}
+            {!authors.has(undefined) && ` ${t("board.from", { count: authors.size })}`}.{" "}
             {mayGroup && t("board.howToGroup")}
           </span>
         )}

@@ -65,6 +65,10 @@ export function NameErasure({ conferenceId, name, participationId, onTextErased,
         </div>
       )}
       {!isTooLongToSearch(name) && <TextsWithName conferenceId={conferenceId} name={name} onErased={onTextErased} />}
+      <p className="small quiet">
+        {t("privacy.otherSpellings")}{" "}
+        {participationId && t("privacy.ownTextsFirst", { button: t("privacy.showTexts") })}
+      </p>
       {children(keptIds, erasable.length > 0)}
     </div>
   );
