@@ -99,8 +99,10 @@ describeInBrowser("the sign-in page and the lobby", () => {
     await page.reload();
     await page.getByText("Regional round table: Africa").waitFor();
     await page.locator(".strip .menu summary").click();
+    await page.evaluate(`document.getElementById("say-politely").textContent = "Recorded: Yes"`);
     await page.getByRole("button", { name: "Sign out" }).click();
     await page.getByLabel("Access code").waitFor();
+    expect(await page.locator("#say-politely").textContent()).toBe("");
     await page.reload();
     await page.getByLabel("Access code").waitFor();
     await context.close();
