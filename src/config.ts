@@ -19,6 +19,7 @@ import {
   type MeetingSettings,
   meetingSettings,
 } from "./meeting-variables.js";
+import { isLocal, NOT_LOCAL, serverEncryption } from "./network-variables.js";
 import type { ProviderSettings } from "./platform/auth/identity-provider.js";
 import { type Encryption, isLoopback } from "./platform/http/network.js";
 import { memoryFolderOf } from "./platform/sealing/key-files.js";
@@ -272,7 +273,6 @@ function configOf(env: Variables): Config {
   const meeting = env.MEETING === "on" ? meetingSettings(env) : null;
   const isForDevelopers = isLocal(env);
   const publicOrigin = env.PUBLIC_URL ? new URL(env.PUBLIC_URL).origin : null;
-  const hasProxy = isLoopback(env.HOST) || env.TRUST_PROXY === "on" || publicOrigin?.startsWith("https:");
   const dataDir = dataFolder(env.DATA_DIR);
   const databaseUrl = env.DATABASE_URL ?? (meeting && env.MEETING_DATABASE_URL) ?? null;
   const keyDir = env.KEY_DIR ? resolve(env.KEY_DIR) : resolve(dataDir, "keys");
@@ -294,7 +294,7 @@ function configOf(env: Variables): Config {
     formerBallotKeyDir: env.BALLOT_KEY_DIR ? null : resolve(keyDir, "ballots"),
     demo: env.DEMO,
     meeting,
-    encryption: meeting ? meetingEncryption(env) : hasProxy ? "proxy" : "none",
+    encryption: meeting ? meetingEncryption(env) : serverEncryption(env),
     isLocal: isForDevelopers,
     trustProxy: env.TRUST_PROXY === "on",
     allowedOrigins: env.ALLOWED_ORIGINS.split(",")
@@ -317,15 +317,6 @@ function configOf(env: Variables): Config {
     logLevel: env.LOG_LEVEL ?? (production ? "info" : "warn"),
     otlpEndpoint: env.OTEL_EXPORTER_OTLP_ENDPOINT ?? null,
   });
-}
-
-/** Ends a sentence that says what a server must not do unless `isLocal`. */
-export const NOT_LOCAL =
-  "in production, or if other machines can reach the server through HOST, TRUST_PROXY or PUBLIC_URL";
-
-function isLocal({ NODE_ENV, MEETING, HOST, TRUST_PROXY, PUBLIC_URL }: Variables): boolean {
-  const hosts = PUBLIC_URL ? [HOST, new URL(PUBLIC_URL).hostname] : [HOST];
-  return NODE_ENV !== "production" && MEETING === "off" && TRUST_PROXY === "off" && hosts.every(isLoopback);
 }
 
 function isSecureUrl(text: string): boolean {

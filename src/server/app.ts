@@ -103,9 +103,7 @@ export async function createApp(
   const readiness = readinessCheck(database);
   const { server, connections } = createHttpServer(intervals, config.maxSockets, tls);
   const http = new GracefulStop(server, connections);
-  const entrance = entranceOf(config, isDemo, infrastructure.publicOrigin);
-  const allowsOrigin = originCheck(config.allowedOrigins, isDemo);
-  const admits = (request: IncomingMessage): boolean => entrance?.admits(request) !== false && allowsOrigin(request);
+  const { admits, ...checks } = requestChecks(config, infrastructure, isDemo);
   const live = liveTransports(config, infrastructure, hub, { ...common, intervals, connections, admits });
   const demo = isDemo ? makeDemoMeeting(infrastructure, hub, server, intervals, common) : null;
   const drain = (): void => {
@@ -115,11 +113,10 @@ export async function createApp(
   const options: RequestHandlerOptions = {
     ...common,
     apollo,
-    ...pagesAndFiles(config, infrastructure, services, common, demo && demoRoutes(demo, allowsOrigin)),
+    ...pagesAndFiles(config, infrastructure, services, common, demo && demoRoutes(demo, checks.allowsOrigin)),
     connections,
     eventStreams: live.streams,
-    entrance,
-    allowsOrigin,
+    ...checks,
     largeRequests: new LargeRequests(),
     metrics: monitoring.metricsOf({ live: hub.counters, sockets: live.connections, sharedReads, trail: sequencer }),
     readiness: async () => (isDraining ? "unavailable" : readiness()),
@@ -144,6 +141,17 @@ export async function createApp(
       await Promise.all([sequencer.stop(), monitoring.close()]);
     },
   };
+}
+
+/** `admits` decides on WebSockets, which the request handler does not see. */
+function requestChecks(
+  config: Config,
+  { publicOrigin }: Infrastructure,
+  isDemo: boolean,
+): Pick<RequestHandlerOptions, "entrance" | "allowsOrigin"> & { admits: (request: IncomingMessage) => boolean } {
+  const entrance = entranceOf(config, isDemo, publicOrigin);
+  const allowsOrigin = originCheck(config.allowedOrigins, isDemo);
+  return { entrance, allowsOrigin, admits: (request) => entrance?.admits(request) !== false && allowsOrigin(request) };
 }
 
 /** Loads the web app, the manual and the playground, if the configuration enables them, and adds the addresses of the domain. */

@@ -1,4 +1,5 @@
-import { type Config, NOT_LOCAL } from "../config.js";
+import type { Config } from "../config.js";
+import { NOT_LOCAL } from "../network-variables.js";
 import { hasDemo, isEmpty, loadDemo } from "../extensions/rehearsal/demo/demo-data.js";
 import { ConferenceExists, ConferenceLoader } from "../domain/conference-import/conference-loader.service.js";
 import { HOOKS } from "./hooks.js";

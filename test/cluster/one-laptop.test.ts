@@ -1,5 +1,5 @@
 // Covers: cli/meeting.ts cli/doctor/ config.ts main.ts meeting-variables.ts server/meeting/ server/http-server.ts
-// Covers: server/entrance.ts platform/sealing/
+// Covers: network-variables.ts server/entrance.ts platform/sealing/
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
 import { readdirSync, readFileSync, rmSync } from "node:fs";

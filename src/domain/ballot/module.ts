@@ -112,13 +112,7 @@ export const ballotModule: DomainModule = {
     "OpenMotionSuccess.warnings": (_, __, { motion }: { motion: Motion }) => motion.ballot.warnings,
   },
   create({ transactions, keys, keyStore, isDurable, encryption, log }) {
-    const sealing = new SealingService(
-      transactions,
-      keyStore,
-      log,
-      isDurable,
-      encryption === "none" || encryption === "self-signed",
-    );
+    const sealing = new SealingService(transactions, keyStore, log, isDurable, encryption);
     const opening = new BallotOpeningService(transactions, sealing);
     const closing = new BallotClosingService(transactions, sealing);
     const congestion = new Congestion();

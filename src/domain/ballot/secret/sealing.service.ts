@@ -4,6 +4,7 @@ import { storedIdentity } from "../../../event-log/database-identity.js";
 import type { Transaction, Transactions } from "../../../event-log/transactions.js";
 import { secrecyProblems } from "../../../platform/database/settings-check.js";
 import { storedFingerprints } from "../../../platform/auth/key-binding.js";
+import type { Encryption } from "../../../platform/http/network.js";
 import { Refusal, refuse } from "../../../platform/kernel/refusal.js";
 import { keyPlacesInUse } from "../../../platform/sealing/key-places.js";
 import type { KeyStore } from "../../../platform/sealing/key-store.js";
@@ -45,6 +46,8 @@ export interface SecretCount {
 /** Seals the votes of secret ballots, and opens and counts them at the close. */
 export class SealingService {
   readonly missingKeys: MissingKeysService;
+  /** If true, others on the network could read votes on their way, or pose as this server. */
+  readonly lacksCertificate: boolean;
 
   constructor(
     private readonly transactions: Transactions,
@@ -52,9 +55,9 @@ export class SealingService {
     private readonly log: (message: string, error?: unknown) => void,
     /** If true, secret ballots are not available while the settings of the database risk losing committed votes. */
     private readonly isDurable = true,
-    /** If true, others on the network could read votes on their way, or pose as this server. */
-    readonly lacksCertificate = false,
+    encryption: Encryption = "proxy",
   ) {
+    this.lacksCertificate = encryption === "none" || encryption === "self-signed";
     this.missingKeys = new MissingKeysService(transactions, store, log);
   }
 
