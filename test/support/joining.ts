@@ -3,13 +3,13 @@ import { Client } from "./client.js";
 import type { TestServer } from "./server.js";
 import { change, read } from "./structure.js";
 
+type Target = Pick<TestServer, "url"> & Partial<Pick<TestServer, "client">>;
+
 export const newSecret = (): string => randomBytes(32).toString("hex");
 
 /** A client without a sign-in. If the server trusts a proxy, it has an address of its own unless one is given. */
-export const visitor = (
-  server: Pick<TestServer, "url" | "client">,
-  address = `10.${randomBytes(3).join(".")}`,
-): Client => new Client(server.url, undefined, server.client().address && address);
+export const visitor = (server: Target, address = `10.${randomBytes(3).join(".")}`): Client =>
+  new Client(server.url, undefined, server.client?.().address && address);
 
 /** Returns the invitation of a joining code, or the reason why there is none. */
 export async function invitationOf(client: Client, code: string): Promise<any> {
@@ -32,7 +32,7 @@ export async function ownRequest(client: Client, secret: string): Promise<any> {
 }
 
 /** What the secretariat and the phones do in a conference in which joining is open. */
-export async function joiningAt(server: Pick<TestServer, "url" | "client">, secretariat: Client, conferenceId: string) {
+export async function joiningAt(server: Target, secretariat: Client, conferenceId: string) {
   const { code } = (await read(secretariat, "conference", conferenceId, "joining { code }")).joining;
   const phone = visitor(server);
   const waiting = async (): Promise<any[]> =>
