@@ -28,7 +28,7 @@ import { Translator } from "../translation-desk/desk.entity.js";
 import { dismissTranslators } from "../translation-desk/translators.js";
 import { forgetPeople } from "./forget-people.js";
 import { eraseName, type NameErasure } from "./names/erase-name.js";
-import type { Mention } from "./names/find-mentions.js";
+import { keptMentions } from "./names/kept-mentions.js";
 import { Name } from "./names/name.rules.js";
 import { PersonalDataRecord, PersonalDataRecordKind } from "./personal-data.entity.js";
 import type { AnonymisePersonInput, EraseNameInput } from "./personal-data.inputs.js";
@@ -104,12 +104,7 @@ export class PersonService {
   private async eraseTyped(viewer: Viewer, input: EraseNameInput, personIds: readonly string[]): Promise<void> {
     const { conferenceId: originalId, keptMentionIds } = input;
     const sought = { name: new Name(input.name), personIds };
-    // The rows of a practice copy have other ids, so there a place is known by its words.
-    const [keptIds, keptWords] = [new Set(keptMentionIds), new Set<string>()];
-    const wordsOf = ({ fields, excerpt, typed }: Mention): string => JSON.stringify([fields.table, excerpt, typed]);
-    const isKept = (mention: Mention): boolean =>
-      keptIds.has(mention.mentionId) && Boolean(keptWords.add(wordsOf(mention)));
-    const isKeptInCopy = (mention: Mention): boolean => keptWords.has(wordsOf(mention));
+    const { isKept, isKeptInCopy } = keptMentions(keptMentionIds ?? []);
     const erase = (actor: { accountId: string | null }, erasure: NameErasure): Promise<void> =>
       this.transactions.run(actor, (tx) => eraseName(tx, erasure, this.onConferenceChange));
     await erase(viewer, {

@@ -91,12 +91,12 @@ export class Name {
 
   /**
    * A translation in another script spells the name in a way that nobody can know, so the erased original replaces it. Without
-   * an original, most wordings must have the name. An original is never replaced.
+   * an original, half of the wordings must have the name. An original is never replaced.
    */
   private eraseInWordings(wordings: Readonly<Record<string, string>>): Record<string, string> {
     const { original } = wordings;
     const named = this.wordingsIn(original ?? wordings);
-    const isCertain = named.length * 2 > (original === undefined ? Object.keys(wordings).length : 1);
+    const isCertain = named.length * 2 >= (original === undefined ? Object.keys(wordings).length : 1);
     const erase = (text: string): string => {
       const erased = this.eraseInText(text);
       const hidesName = ARABIC.test(text) !== ARABIC.test(this.written) && !erased.includes(ERASED);
@@ -126,7 +126,7 @@ export class Name {
       const gap = gapBefore(index + offset);
       if (BETWEEN_WORDS.test(gap) || (run[offset - 1]!.word.length <= 2 && AFTER_INITIAL.test(gap))) return true;
       if (own > 0) return followsMarks[own]! && gap.length <= 5;
-      return /^, *$/.test(gap) && !isOtherName(before, gapBefore(index)) && !isOtherName(after, gapBefore(after));
+      return /^, *$/.test(gap) && !(isOtherName(before, gapBefore(index)) && isOtherName(after, gapBefore(after)));
     };
     // One Arabic word with a letter before it is often another word.
     const isSame = (word: string, own: string, offset: number): boolean =>
