@@ -115,7 +115,7 @@ export interface Resources {
   readonly database: Database;
   readonly transactions: Transactions;
   readonly keys: Keys;
-  /** The keys of secret ballots; null if the key directory cannot store any. */
+  /** The keys of secret ballots; null if this server cannot store any. */
   readonly keyStore: KeyStore | null;
   /** Null while single sign-on is off. */
   readonly identityProvider: IdentityProvider | null;

@@ -178,7 +178,7 @@ registerEnumType(SealFault, {
   valuesConfig: {
     KEY_MISSING: {
       description:
-        "The key that opens the sealed papers is missing from the key directory or damaged. Restore it, or cancel the ballot.",
+        "The key that opens the sealed papers is missing or damaged, for example after a reboot. Unless another server has it, cancel the ballot.",
     },
     PAPERS_DIFFER: {
       description:

@@ -122,7 +122,7 @@ export class NotCalled extends DomainError {
 
 const SEAL_FAULTS: Record<SealFault, string> = {
   [SealFault.KEY_MISSING]:
-    "The key of this secret ballot is missing on this server, so it cannot accept or count votes. Try again: another server may have the key. Otherwise restore the key directory, or cancel the ballot and open a new one.",
+    "The key of this secret ballot is missing on this server, so it cannot accept or count votes. Try again: another server may have the key. Otherwise cancel the ballot and open a new one.",
   [SealFault.PAPERS_DIFFER]:
     "The sealed papers do not match the delegations that voted, or an earlier count. Someone has changed the database. Cancel the ballot and open a new one.",
   [SealFault.PAPER_DAMAGED]:

@@ -2,7 +2,7 @@ import { Check, Column, Entity, ForeignKey, PrimaryColumn } from "typeorm";
 import { Ballot } from "../ballot.entity.js";
 import type { SealFault } from "../ballot.enums.js";
 
-/** The public key of a secret ballot. The private key is in the key directory and never in the database. */
+/** The public key of a secret ballot. The private key is never in the database. */
 @Entity("ballot_seal")
 @Check("ballot_seal_fault", "fault IN ('KEY_MISSING', 'PAPERS_DIFFER', 'PAPER_DAMAGED')")
 export class BallotSeal {
@@ -10,7 +10,7 @@ export class BallotSeal {
   @PrimaryColumn({ type: "uuid" })
   ballotId!: string;
 
-  /** The key directory that contains the private key. */
+  /** The key directory whose sealing key encrypts the private key. */
   @Column({ type: "uuid" })
   directoryId!: string;
 

@@ -27,7 +27,7 @@ export class SealedBox {
   fault!: SealFault | null;
   @Field(() => String, {
     description:
-      "The public key that seals the votes (X25519, 32 bytes, hexadecimal). The private key is in the key directory and never in the database.",
+      "The public key that seals the votes (X25519, 32 bytes, hexadecimal). The private key is never in the database.",
   })
   publicKey!: string;
 }
