@@ -8,15 +8,18 @@ interface GivenSeats {
 }
 
 /**
- * Ends the seats that splits have given to observers at round tables with items of their own. The audit trail has a hash of
- * the seats, so an event records the change. A closed trail takes none, so there the seat stays, but admits nobody.
+ * Marks the seats that splits have given to observers, and ends those at round tables with items of their own. The audit trail
+ * has a hash of the seats, so an event records the end. A closed trail takes none, so there the seat stays, but admits nobody.
  */
 export class EndSeatsOfSplits1799551000001 {
   name = "EndSeatsOfSplits1799551000001";
 
   async up(runner: QueryRunner): Promise<void> {
-    await runner.query("ALTER TABLE seat ADD admits boolean NOT NULL DEFAULT true");
-    const given: GivenSeats[] = await runner.query(GIVEN_BY_SPLITS);
+    await runner.query(
+      "ALTER TABLE seat ADD admits boolean NOT NULL DEFAULT true, ADD is_from_split boolean NOT NULL DEFAULT false",
+    );
+    await runner.query(MARK);
+    const given: GivenSeats[] = await runner.query(TO_END);
     for (const { conferenceId, roundTableId: id, seatIds, isTrailClosed } of given) {
       if (isTrailClosed) {
         await runner.query("UPDATE seat SET admits = false WHERE id = ANY($1)", [seatIds]);
@@ -35,22 +38,37 @@ export class EndSeatsOfSplits1799551000001 {
 /** These end each mutation that gives seats, so the first one after the event of a seat says which mutation it was. */
 const LAST_EVENTS = "'SPLIT_CHANGED', 'ROUND_TABLES_CHANGED', 'DELEGATION_CHANGED', 'DELEGATIONS_ADDED'";
 
-/** Old events are only in the audit trail. A seat in a drafting group ends with that at the round table of its text. */
-const GIVEN_BY_SPLITS = `
+const KINDS = `'SEATS_CHANGED', 'ROUND_TABLE_CREATED', ${LAST_EVENTS}`;
+
+/**
+ * Old events are only in the audit trail. A seat without `began_at` came with its round table. A split has created that if one
+ * statement has stored the events of both.
+ */
+const MARK = `
   WITH observer AS (
-    SELECT s.* FROM seat s
-    WHERE s.table_kind = 'REGIONAL' AND s.delegation_kind = 'OBSERVER' AND s.began_at IS NOT NULL AND s.ended_at IS NULL
-      AND EXISTS (SELECT FROM agenda_item WHERE round_table_id = s.round_table_id AND plenary_item_id IS NULL)
+    SELECT * FROM seat WHERE table_kind = 'REGIONAL' AND delegation_kind = 'OBSERVER' AND ended_at IS NULL
   ), event AS (
-    SELECT topic_id, seq, kind, body FROM live_event
-    WHERE topic_id IN (SELECT round_table_id FROM observer) AND kind IN ('SEATS_CHANGED', ${LAST_EVENTS})
-    UNION ALL SELECT topic_id, topic_seq, kind, content::jsonb -> 'body' FROM trail_entry
-    WHERE topic_id IN (SELECT round_table_id FROM observer) AND kind IN ('SEATS_CHANGED', ${LAST_EVENTS})
+    SELECT topic_id, seq, at, kind, body FROM live_event
+    WHERE topic_id IN (SELECT round_table_id FROM observer) AND kind IN (${KINDS})
+    UNION ALL SELECT topic_id, topic_seq, at, kind, content::jsonb -> 'body' FROM trail_entry
+    WHERE topic_id IN (SELECT round_table_id FROM observer) AND kind IN (${KINDS})
   ), given AS (
-    SELECT * FROM observer s WHERE 'SPLIT_CHANGED' = (
-      SELECT kind FROM event WHERE topic_id = s.round_table_id AND kind IN (${LAST_EVENTS}) AND seq > (
-        SELECT max(seq) FROM event WHERE topic_id = s.round_table_id AND body -> 'seatedIds' @> to_jsonb(s.delegation_id))
-      ORDER BY seq LIMIT 1)
+    SELECT s.id FROM observer s, LATERAL (
+      SELECT seq, at FROM event WHERE topic_id = s.round_table_id
+        AND CASE WHEN s.began_at IS NULL THEN kind = 'ROUND_TABLE_CREATED' ELSE body -> 'seatedIds' @> to_jsonb(s.delegation_id) END
+      ORDER BY seq DESC LIMIT 1
+    ) seated, LATERAL (
+      SELECT kind, at FROM event WHERE topic_id = s.round_table_id AND kind IN (${LAST_EVENTS}) AND seq > seated.seq ORDER BY seq LIMIT 1
+    ) next
+    WHERE next.kind = 'SPLIT_CHANGED' AND (s.began_at IS NOT NULL OR next.at < seated.at + interval '1 second')
+  )
+  UPDATE seat SET is_from_split = true WHERE id IN (SELECT id FROM given)`;
+
+/** A seat in a drafting group ends with that at the round table of its text. */
+const TO_END = `
+  WITH given AS (
+    SELECT * FROM seat s WHERE is_from_split
+      AND EXISTS (SELECT FROM agenda_item WHERE round_table_id = s.round_table_id AND plenary_item_id IS NULL)
   )
   SELECT s.conference_id AS "conferenceId", s.round_table_id AS "roundTableId", array_agg(s.id) AS "seatIds",
     (SELECT is_trail_closed FROM live_topic WHERE topic_id = s.conference_id) AS "isTrailClosed"

@@ -17,6 +17,7 @@ import type { TextMoveHook } from "./forwarding/move.service.js";
 import type { AccessCodeService } from "./identity/access-code.service.js";
 import type { ApiTokenService } from "./identity/api-token.service.js";
 import type { SignedIn, SignInService } from "./identity/sign-in.service.js";
+import type { Viewer } from "./identity/viewer.policy.js";
 import type { ProgrammeService } from "./programme/programme.service.js";
 import type { AgendaItemHook } from "./round-table/agenda-items/agenda.service.js";
 import type { SittingEndHook } from "./round-table/sitting.service.js";
@@ -66,6 +67,8 @@ export interface Hooks {
   readonly onSittingEnd: SittingEndHook;
   readonly onItemEnd: AgendaItemHook;
   readonly onItemReopen: AgendaItemHook;
+  /** Runs before any lock when the viewer is about to add an item to an agenda. The viewer's rights are not checked yet. */
+  readonly onNewItem: (means: ChangeMeans, roundTableId: string) => Promise<void>;
   readonly onTextMove: TextMoveHook;
   readonly onAppointment: AppointmentHook;
   /** Adapts what depends on when and where people are expected. */
@@ -78,6 +81,14 @@ export interface Hooks {
     imported: ImportedConference,
     participants: ImportedParticipants,
   ) => Promise<void>;
+}
+
+/** What a change of the structure is made with. */
+export interface ChangeMeans {
+  readonly tx: Transaction;
+  readonly viewer: Viewer;
+  readonly codes: AccessCodeService;
+  readonly hooks: Hooks;
 }
 
 export interface ModuleParts {

@@ -8,6 +8,7 @@ export const HOOKS: Hooks = {
   onSittingEnd: runAll((hooks) => hooks.onSittingEnd),
   onItemEnd: runAll((hooks) => hooks.onItemEnd),
   onItemReopen: runAll((hooks) => hooks.onItemReopen),
+  onNewItem: runAll((hooks) => hooks.onNewItem),
   onTextMove: runAll((hooks) => hooks.onTextMove),
   onAppointment: runAll((hooks) => hooks.onAppointment),
   onProgrammeChange: runAll((hooks) => hooks.onProgrammeChange),

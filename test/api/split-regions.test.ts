@@ -330,3 +330,55 @@ it("an observer gets a seat only in a region without items of its own, and no me
   expect(await read(people[0], "roundTable", tables.africa, "id")).toBeNull();
   expect((await verifiedTrail(server, conferenceId)).findings).toEqual([]);
 }, 60_000);
+
+it.each([
+  ["addAgendaItem", "the split"],
+  ["changeAgenda", "the secretariat"],
+])("%s ends only the seats that splits gave, at a round table that %s has created", async (mutation, creator) => {
+  const structure = await buildStructure(server, { organisation: "Institute" });
+  const { conference, conferenceId, secretariat, tables, idOf } = structure;
+  const { region } = await change(secretariat, "createRegion", { conferenceId, name: "South" }, "region { id }");
+  for (const code of ["zm", "org"])
+    await change(secretariat, "changeDelegation", { delegationId: idOf(code), regionId: region.id });
+  const south = { conferenceId, regionId: region.id, title: "South", delegationIds: [idOf("zm")] };
+  if (creator === "the secretariat") await change(secretariat, "createRoundTable", south);
+  await change(secretariat, "openRoundTable", { roundTableId: tables.plenary });
+  const [item] = await agendaItemIds(secretariat, tables.plenary);
+  await split(secretariat, item);
+  const [lead, observer] = await Promise.all(["head-zm", "head-org"].map(conference.as));
+  const roundTableId = await placeOf(observer, conferenceId);
+  await change(secretariat, "addDelegations", {
+    conferenceId,
+    delegations: [{ organisation: "Guest", regionId: region.id }],
+  });
+  const { agendaVersion, agendaItems } = await read(
+    lead,
+    "roundTable",
+    roundTableId,
+    "agendaVersion agendaItems { id title kind }",
+  );
+  const add = (title) =>
+    outcomeOf(
+      lead,
+      mutation,
+      mutation === "addAgendaItem"
+        ? { roundTableId, title }
+        : { roundTableId, expectedVersion: agendaVersion, items: [...agendaItems, { title, kind: "DISCUSSION" }] },
+    );
+  const observers = async () =>
+    (await read(lead, "roundTable", roundTableId, "seats { delegation { organisation } }")).seats.flatMap(
+      ({ delegation }) => delegation.organisation ?? [],
+    );
+
+  expect(await add("Our own business")).toBe("CHAIR_ONLY");
+  const participationId = await participationOf(lead);
+  await change(secretariat, "appoint", { roundTableId, participationId, role: "VICE_CHAIR" });
+  expect(await add(" ")).toMatch(/ title$/);
+  expect((await observers()).sort()).toEqual(["Guest", "Institute"]);
+
+  expect(await add("Our own business")).toBe("OK");
+  expect(await observers()).toEqual(["Guest"]);
+  expect(await read(observer, "roundTable", roundTableId, "id")).toBeNull();
+  expect(await placeOf(observer, conferenceId)).toBe(tables.plenary);
+  expect((await verifiedTrail(server, conferenceId)).findings).toEqual([]);
+});

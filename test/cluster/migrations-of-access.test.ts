@@ -1,4 +1,5 @@
-// Covers: migrations/ domain/split/prepare-regions.ts domain/round-table/chair/
+// Covers: migrations/ domain/split/observer-seats.ts domain/round-table/chair/
+import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it } from "@jest/globals";
 import { migrate } from "../../src/platform/database/migrate.js";
 import { dataSourceOptions } from "../../src/server/data-source.js";
@@ -12,8 +13,10 @@ let app;
 beforeEach(async () => void (app = await startApp()));
 afterEach(() => app.close());
 
-async function migrateAgain(name, column?) {
-  if (column) await app.sql(`ALTER TABLE ${column.replace(".", " DROP ")}`);
+const SEATS = ["EndSeatsOfSplits", "seat.admits", "seat.is_from_split"] as const;
+
+async function migrateAgain(name, ...columns) {
+  for (const column of columns) await app.sql(`ALTER TABLE ${column.replace(".", " DROP ")}`);
   await app.sql("DELETE FROM migration WHERE starts_with(name, $1)", [name]);
   expect(await migrate(dataSourceOptions(app.config.databaseUrl))).toEqual([expect.stringContaining(name)]);
 }
@@ -59,28 +62,52 @@ it.each([
     );
   await setOrigins(plenaryIds);
   const { AFRICA: africa } = await split(secretariat, agendaItem.id);
-  await migrateAgain("EndSeatsOfSplits", "seat.admits");
+  await migrateAgain(...SEATS);
   expect(await presentAt(observer, africa)).toBe("org");
+  const marked = await app.sql("SELECT round_table_id, delegation_id FROM seat WHERE is_from_split");
+  expect(marked).toEqual([{ round_table_id: tables.africa, delegation_id: idOf("org") }]);
   await setOrigins([]);
 
   const closeTrail = (isClosed) =>
     app.sql("UPDATE live_topic SET is_trail_closed = $2 WHERE topic_id = $1", [conferenceId, isClosed]);
   await waitForCompleteTrail(app, conferenceId);
   await closeTrail(true);
-  await migrateAgain("EndSeatsOfSplits", "seat.admits");
+  await migrateAgain(...SEATS);
   expect(await read(observer, "roundTable", tables.africa, "id")).toBeNull();
   expect(await read(observer, "roundTable", tables.americas, "id")).not.toBeNull();
   await closeTrail(false);
   expect((await verifiedTrail(app, conferenceId)).findings).toEqual([]);
 
   await age(conferenceId);
-  await migrateAgain("EndSeatsOfSplits", "seat.admits");
+  await migrateAgain(...SEATS);
   expect(await seats()).toEqual(onPurpose);
   expect(await read(observer, "roundTable", tables.africa, "id")).toBeNull();
   await change(secretariat, "changeSeats", { roundTableId: tables.africa, seatDelegationIds: [idOf("org")] });
-  await migrateAgain("EndSeatsOfSplits", "seat.admits");
+  await migrateAgain(...SEATS);
   expect(await presentAt(observer, africa)).toBe("");
   expect((await verifiedTrail(app, conferenceId)).findings).toEqual([]);
+});
+
+it("marks the seats that came with a round table only if a split has created it", async () => {
+  const { conferenceId, secretariat, tables, idOf } = await buildStructure(app, { organisation: "Institute" });
+  const addRegion = async (name, country, observerId) => {
+    const { region } = await change(secretariat, "createRegion", { conferenceId, name }, "region { id }");
+    for (const delegationId of [idOf(country), observerId])
+      await change(secretariat, "changeDelegation", { delegationId, regionId: region.id });
+    return region.id;
+  };
+  const guest = { conferenceId, delegations: [{ organisation: "Guest" }] };
+  const { delegations } = await change(secretariat, "addDelegations", guest, "delegations { id }");
+  const regionId = await addRegion("East", "ke", delegations[0].id);
+  await change(secretariat, "createRoundTable", { conferenceId, regionId, title: "East" });
+  await sleep(1_100);
+  await addRegion("South", "zm", idOf("org"));
+  await change(secretariat, "openRoundTable", { roundTableId: tables.plenary });
+  await split(secretariat, (await agendaItemIds(secretariat, tables.plenary))[0]);
+  const marked = () => app.sql("SELECT delegation_id FROM seat WHERE is_from_split");
+  expect(await marked()).toEqual([{ delegation_id: idOf("org") }]);
+  await migrateAgain(...SEATS);
+  expect(await marked()).toEqual([{ delegation_id: idOf("org") }]);
 });
 
 it.each(["withdrawDelegate", "an upgrade"])(

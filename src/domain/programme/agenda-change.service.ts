@@ -36,12 +36,16 @@ import { Sitting } from "./sitting.entity.js";
 
 /** Changes the agenda of a round table. `AgendaService` runs it during a sitting. */
 export class AgendaChangeService {
-  constructor(private readonly transactions: Transactions) {}
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly onNewItem: (tx: Transaction, viewer: Viewer, roundTableId: string) => Promise<void>,
+  ) {}
 
   /** Replaces the agenda. Items that are not in the request are removed. */
   change(viewer: Viewer, input: ChangeAgendaInput): Promise<RoundTable> {
     const roundTableId = requireId(input.roundTableId);
     return this.transactions.run(viewer, async (tx) => {
+      if (input.items.some(({ id }) => id == null)) await this.onNewItem(tx, viewer, roundTableId);
       await lockWithCopies(tx, viewer, roundTableId);
       const agenda = await lockAgenda(tx, viewer, roundTableId);
       const { agendaVersion } = agenda.roundTable;
@@ -56,6 +60,7 @@ export class AgendaChangeService {
   addItem(viewer: Viewer, input: AddAgendaItemInput): Promise<AgendaItem> {
     const roundTableId = requireId(input.roundTableId);
     return this.transactions.run(viewer, async (tx) => {
+      await this.onNewItem(tx, viewer, roundTableId);
       const agenda = await lockAgenda(tx, viewer, roundTableId);
       const item = toItem(roundTableId, input, null);
       requireNotOver(agenda.roundTable);

@@ -49,13 +49,13 @@ export const programmeModule: DomainModule = {
     "ChangeProgrammeSuccess.clashes": () => [],
     "DeleteCalendarSuccess.viewer": (context) => new ViewerObject(viewerOf(context)),
   },
-  create({ transactions, keys, hooks: { onProgrammeChange } }) {
+  create({ transactions, keys, codes, hooks }) {
     const calendars = new CalendarService(transactions, keys);
     return {
       resolvers: [
         new ProgrammeMutations(
-          new ProgrammeService(transactions, onProgrammeChange),
-          new AgendaChangeService(transactions),
+          new ProgrammeService(transactions, hooks.onProgrammeChange),
+          new AgendaChangeService(transactions, (tx, viewer, id) => hooks.onNewItem({ tx, viewer, codes, hooks }, id)),
         ),
         new ConferenceProgrammeResolver(),
         new RoundTableProgrammeResolver(),

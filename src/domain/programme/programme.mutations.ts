@@ -58,6 +58,7 @@ const RemoveAgendaItem = mutationResult(
 );
 
 const FOR_CHAIRS = "Only the facilitator, a vice-chair or the secretariat may do this.";
+const ENDS_SEATS = "A new item in a region ends the seats that splits have given to observers there.";
 
 /** Mutations of the programme: when and where round tables meet, and what is on their agendas. */
 @Resolver()
@@ -82,13 +83,13 @@ export class ProgrammeMutations {
 
   @mutation(
     ChangeAgenda,
-    "Replaces the agenda of a round table: adds, changes, moves and removes items in one step. The states of the items stay. Only the facilitator, a vice-chair or the secretariat may do this.",
+    `Replaces the agenda of a round table: adds, changes, moves and removes items in one step. The states of the items stay. ${ENDS_SEATS} ${FOR_CHAIRS}`,
   )
   async changeAgenda(@input(ChangeAgendaInput) input: ChangeAgendaInput, @currentViewer viewer: Viewer) {
     return ChangeAgenda.success({ roundTable: await this.agendas.change(viewer, input) });
   }
 
-  @mutation(AddAgendaItem, `Adds one item to the agenda of a round table. ${FOR_CHAIRS}`)
+  @mutation(AddAgendaItem, `Adds one item to the agenda of a round table. ${ENDS_SEATS} ${FOR_CHAIRS}`)
   async addAgendaItem(@input(AddAgendaItemInput) input: AddAgendaItemInput, @currentViewer viewer: Viewer) {
     return AddAgendaItem.success({ agendaItem: await this.agendas.addItem(viewer, input) });
   }

@@ -24,7 +24,7 @@ export async function insertRoundTables(
 export function newSeat(
   roundTable: Pick<RoundTable, "id" | "kind" | "conferenceId">,
   delegation: Pick<Delegation, "id" | "kind">,
-): Omit<Seat, "admits" | "beganAt" | "endedAt" | "callReason" | "calledById"> {
+): Omit<Seat, "admits" | "isFromSplit" | "beganAt" | "endedAt" | "callReason" | "calledById"> {
   return {
     id: uuidv7(),
     roundTableId: roundTable.id,

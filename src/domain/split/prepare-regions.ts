@@ -1,4 +1,4 @@
-import { In, IsNull } from "typeorm";
+import { In } from "typeorm";
 import { InvalidInput } from "../../platform/graphql/domain-errors.js";
 import { requireDistinct } from "../../platform/graphql/input.js";
 import { languageTag } from "../../platform/graphql/locale.js";
@@ -11,16 +11,15 @@ import { MOST } from "../conference/structure.rules.js";
 import { SUGGESTED_REGIONS, suggestedRegionCode } from "../conference/regions/suggested-regions.rules.js";
 import { refuseInput, refuseState } from "../refusals.js";
 import { isOver } from "../round-table/access.js";
-import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import type { RoundTable } from "../round-table/round-table.entity.js";
 import { Seat } from "../round-table/seats/seat.entity.js";
 import { addRegion, translationInputs } from "../structure/regions/change-regions.js";
 import { addRoundTable, requireDelegations } from "../structure/round-tables/change-round-tables.js";
-import { beginAndEndSeats } from "../structure/round-tables/change-seats.js";
 import { requireLength } from "../structure/require-values.js";
 import { publishToAll, type StructureChange, withPresentRoundTables } from "../structure/structure-change.js";
 import { DelegationChangedEvent, RoundTablesChangedEvent } from "../structure/structure.events.js";
 import { copyDesk } from "../translation-desk/translators.js";
+import { seatObservers } from "./observer-seats.js";
 import { shareConsensus } from "./share-consensus.js";
 import type { SplitRegionInput } from "./split.inputs.js";
 
@@ -56,26 +55,6 @@ export async function prepareRegions(
   const starting = meeting.filter(({ splitItemId }) => splitItemId === null);
   await seatObservers(present, plenary, starting);
   return starting;
-}
-
-/**
- * A conference file seats only the members of a region. A member without a seat gets none, because it would get a vote. Nor
- * does an observer at a round table with items of its own, whose texts it could read.
- */
-async function seatObservers(
-  change: StructureChange,
-  plenary: RoundTable,
-  meeting: readonly RoundTable[],
-): Promise<void> {
-  const seats = await change.tx.findBy(Seat, { roundTableId: plenary.id, delegationKind: DelegationKind.OBSERVER });
-  const observers = await change.tx.findBy(Delegation, { id: In(seats.map(({ delegationId }) => delegationId)) });
-  const where = { roundTableId: In(meeting.map(({ id }) => id)), plenaryItemId: IsNull() };
-  const withOwnItems = new Set((await change.tx.findBy(AgendaItem, where)).map(({ roundTableId }) => roundTableId));
-  const onlyInSplits = meeting.filter(({ id }) => !withOwnItems.has(id));
-  const begin = onlyInSplits.flatMap(({ id: roundTableId, regionId }) =>
-    observers.flatMap((delegation) => (delegation.regionId === regionId ? { roundTableId, delegation } : [])),
-  );
-  await beginAndEndSeats(change, { begin });
 }
 
 async function suggestRegions({ tx, conference }: StructureChange): Promise<SplitRegionInput[]> {
@@ -131,6 +110,7 @@ async function addRoundTables(
     if (!inhabited.has(regionId) || change.roundTables.some((roundTable) => roundTable.regionId === regionId)) continue;
     const title = names[main] ?? Object.values(names)[0] ?? code;
     const { id } = await addRoundTable(present, { regionId, title, titleTranslations: translationInputs(names) });
+    await tx.update(Seat, { roundTableId: id, delegationKind: DelegationKind.OBSERVER }, { isFromSplit: true });
     await copyDesk(tx, plenary, id);
     present = await withPresentRoundTables(change);
   }

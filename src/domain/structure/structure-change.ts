@@ -1,24 +1,19 @@
 import type { EntityManager, FindOptionsWhere } from "typeorm";
 import type { EventClass, Payload } from "../../event-log/declared-event.js";
-import type { Transaction } from "../../event-log/transactions.js";
 import { FOREIGN_KEY_VIOLATION, sqlState } from "../../platform/database/errors.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId } from "../../platform/graphql/input.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { type Conference, ConferenceState } from "../conference/conference.entity.js";
 import type { Participation } from "../conference/participation.entity.js";
-import type { Hooks } from "../domain-module.js";
-import type { AccessCodeService } from "../identity/access-code.service.js";
-import type { Viewer } from "../identity/viewer.policy.js";
+import type { ChangeMeans } from "../domain-module.js";
 import { refuseState } from "../refusals.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import type { Consequences } from "./consequences.types.js";
 
 /** A running change of the structure. The conference and all its round tables are locked. */
-export interface StructureChange {
-  readonly tx: Transaction;
-  readonly viewer: Viewer;
-  /** The viewer, who belongs to the secretariat. */
+export interface StructureChange extends ChangeMeans {
+  /** The viewer. `StructureService` takes only the secretariat. */
   readonly actor: Participation;
   /** As before the change, like `roundTables`. */
   readonly conference: Conference;
@@ -27,8 +22,6 @@ export interface StructureChange {
   readonly groups: readonly FormedGroup[];
   /** The steps of the change add to it. */
   readonly consequences: Consequences;
-  readonly codes: AccessCodeService;
-  readonly hooks: Hooks;
 }
 
 /** A drafting group that a chair has formed, with the round table whose text it has. */

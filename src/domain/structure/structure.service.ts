@@ -7,10 +7,10 @@ import { refuse } from "../../platform/kernel/refusal.js";
 import { recordStructure } from "../audit-trail/read-imported-content.js";
 import { Conference } from "../conference/conference.entity.js";
 import type { Delegation } from "../conference/delegations/delegation.entity.js";
-import { holdStructure, lockConference } from "../conference/lock-conference.js";
+import { holdStructure, requireSecretariat } from "../conference/lock-conference.js";
 import { Participation } from "../conference/participation.entity.js";
 import type { Region } from "../conference/regions/region.entity.js";
-import type { Hooks } from "../domain-module.js";
+import type { ChangeMeans, Hooks } from "../domain-module.js";
 import type { AccessCodeService } from "../identity/access-code.service.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseViewer } from "../refusals.js";
@@ -54,17 +54,23 @@ export class StructureService {
         const { conferenceId } = await requireSecretariatFor(tx, viewer, subject);
         await holdStructure(tx, conferenceId, "write");
         await giveWay(tx, conferenceId);
-        const roundTables = await lockAllRoundTables(tx, conferenceId);
-        const conference = await lockConference(tx, viewer, conferenceId, ACTION); // also checks the viewer again
-        if (await isTrailClosed(tx, conferenceId)) refuseViewer("TRAIL_CLOSED");
-        if (!conference.isStructureAudited && !dryRun) await recordStructure(tx, conferenceId);
-        const actor = await tx.findOneByOrFail(Participation, { accountId: viewer.accountId });
-        const groups = await groupsOf(tx, conferenceId);
-        const consequences = new Consequences();
-        return work({ tx, viewer, actor, conference, roundTables, groups, consequences, codes, hooks });
+        const change = await beginChange({ tx, viewer, codes, hooks }, conferenceId, dryRun);
+        await requireSecretariat(tx, viewer, conferenceId, ACTION); // the viewer may have left it during the wait
+        return work(change);
       }),
     );
   }
+}
+
+/** Locks the round tables and the conference. The transaction must hold the structure exclusively. */
+export async function beginChange(means: ChangeMeans, id: string, dryRun = false): Promise<StructureChange> {
+  const { tx, viewer } = means;
+  const roundTables = await lockAllRoundTables(tx, id);
+  const conference = await tx.findOneOrFail(Conference, { where: { id }, lock: { mode: "for_no_key_update" } });
+  if (await isTrailClosed(tx, id)) refuseViewer("TRAIL_CLOSED");
+  if (!conference.isStructureAudited && !dryRun) await recordStructure(tx, id);
+  const actor = await tx.findOneByOrFail(Participation, { accountId: viewer.accountId });
+  return { ...means, actor, conference, roundTables, groups: await groupsOf(tx, id), consequences: new Consequences() };
 }
 
 const ACTION = "Changing the structure of a conference";

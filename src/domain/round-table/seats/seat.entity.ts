@@ -62,6 +62,10 @@ export class Seat {
   @DeleteDateColumn({ type: "timestamptz" })
   endedAt!: Date | null;
 
+  /** True if a split has given it to an observer. It then ends when the round table gets an item of its own. */
+  @Column({ type: "boolean", default: false })
+  isFromSplit!: boolean;
+
   /** False for a seat that an upgrade could not end, because the audit trail was closed. It lets nobody read. */
   @Column({ type: "boolean", default: true })
   admits!: boolean;

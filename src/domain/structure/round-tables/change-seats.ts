@@ -22,6 +22,7 @@ import { announceAfterSeating } from "../../breakout/rankings/announce-counted.j
 export interface SeatRequest {
   readonly roundTableId: string;
   readonly delegation: Delegation;
+  readonly isFromSplit?: boolean;
 }
 
 /** With `inTurn`, events and results are as if the delegations left one after the other. */
@@ -108,8 +109,9 @@ async function beginSeats({ tx, roundTables }: StructureChange, requests: readon
     const count = await tx.count(Seat, { where: { roundTableId }, withDeleted: true });
     const message = "A round table can have {quota} seats, with those that have ended.";
     requireRoom("QUOTA_REACHED", count + own.length - 1, QUOTAS.seatsOfRoundTable, message);
-    const rows = own.map(({ delegation }) => ({
+    const rows = own.map(({ delegation, isFromSplit = false }) => ({
       ...newSeat(byId.get(roundTableId)!, delegation),
+      isFromSplit,
       beganAt: () => "clock_timestamp()",
     }));
     await tx.insert(Seat, rows);
