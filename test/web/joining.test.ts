@@ -135,7 +135,10 @@ describeInBrowser("starting and joining", () => {
     await step("somebody whose delegation is withdrawn can ask again", async () => {
       const { seats } = await read(table.chair, "roundTable", table.roundTableId, "seats { delegation { id } }");
       await change(table.chair, "withdrawDelegation", { delegationId: seats[0].delegation.id });
-      await phone.getByRole("link", { name: "Ask to join again" }).click();
+      const askAgain = phone.getByRole("link", { name: "Ask to join again" });
+      await askAgain.waitFor();
+      await phone.reload();
+      await askAgain.click();
       await ask(phone, "NE", "Issa");
       await press(chair, "Admit 1");
       await expectText(phone.locator("header.strip"), /Niger\b/);

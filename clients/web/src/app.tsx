@@ -11,6 +11,7 @@ import { StripMenu, VisitorStrip } from "./parts/frame/strip.js";
 import { language, setLanguage } from "./messages/messages.js";
 import { Invitation } from "./pages/sign-in/invitation.js";
 import { Join } from "./pages/join/join.js";
+import { goneRequest } from "./pages/join/own-requests.js";
 import { LinkSignIn } from "./pages/sign-in/link-sign-in.js";
 import { NewCodes } from "./pages/sign-in/new-codes.js";
 
@@ -87,7 +88,8 @@ function Content({ session, code, typed, onType }: AppProps & { readonly onType:
         <StartPage {...form} />
       </Suspense>
     );
-  const hasJoined = !isSignedIn && code === null && !path.startsWith("/hall/") && localStorage.getItem(JOINED_KEY);
+  const mayReturn = !isSignedIn && code === null && !path.startsWith("/hall/");
+  const hasJoined = mayReturn && (localStorage.getItem(JOINED_KEY) || goneRequest());
   if (hasJoined || path.startsWith("/join"))
     return <Join session={session} signIn={(more) => <SignIn {...form}>{more}</SignIn>} />;
   if (!isSignedIn) return <SignIn {...form} />;

@@ -5,12 +5,13 @@ import { createRoot } from "react-dom/client";
 import { WebApp } from "./app.js";
 import { Session } from "./api/session.js";
 import { takeProviderResponse } from "./api/provider-response.js";
+import { forgetGone } from "./pages/join/own-requests.js";
 import { clearAnnouncements } from "./parts/announcer.js";
 import { languageOfPath, takeCode } from "./parts/routes.js";
 import { setLanguage } from "./messages/messages.js";
 
 const session = new Session();
-session.onChange(() => void (session.isSignedIn || clearAnnouncements()));
+session.onChange(() => (session.isSignedIn ? forgetGone() : clearAnnouncements()));
 const hasStrayResponse = takeProviderResponse(session.isSignedIn);
 await setLanguage(languageOfPath(location.pathname));
 // This must happen before the first render, because it removes the code from the URL.

@@ -8,7 +8,15 @@ import { ContinueMeeting, useStartedMeetings } from "../../parts/frame/started-m
 import { VisitorStrip } from "../../parts/frame/strip.js";
 import { AskForm } from "./ask-form.js";
 import { CodeForm } from "./code-form.js";
-import { forget, isSameCode, type OwnRequest, ownRequests, requestOfTab } from "./own-requests.js";
+import {
+  forget,
+  goneRequest,
+  isSameCode,
+  type OwnRequest,
+  ownRequests,
+  rememberGone,
+  requestOfTab,
+} from "./own-requests.js";
 import { type Typed, typedOf } from "./represented-fields.js";
 import { asksBeforeEntering, Ticket } from "./ticket.js";
 
@@ -40,8 +48,8 @@ function Page({ children }: { readonly children: ReactNode }) {
 
 function Returning({ session, signIn }: JoinProps) {
   const [, navigate] = useLocation();
-  const [request, setRequest] = useState(() => requestOfTab() ?? ownRequests()[0]);
-  const [gone, setGone] = useState<{ code: string; isReplaced: boolean } | null>(null);
+  const [request, setRequest] = useState(() => requestOfTab() ?? (goneRequest() ? undefined : ownRequests()[0]));
+  const [gone, setGone] = useState(goneRequest);
   const [started] = useStartedMeetings(session) ?? [];
   if (!request)
     return signIn(
@@ -60,7 +68,7 @@ function Returning({ session, signIn }: JoinProps) {
     );
   const end = (isReplaced: boolean): void => {
     forget(request);
-    setGone({ code: request.code, isReplaced });
+    setGone(rememberGone({ code: request.code, isReplaced }));
     setRequest(undefined);
   };
   return (

@@ -35,6 +35,28 @@ export function forget(request: OwnRequest): void {
   store(others(request));
 }
 
+/** What a tab still knows of a request that was refused, or whose access has ended. */
+export interface GoneRequest {
+  readonly code: string;
+  readonly isReplaced: boolean;
+}
+
+const GONE_KEY = "rotunda.gone";
+
+/** It outlives a reload, because the joining code may be on no screen by then. */
+export function goneRequest(): GoneRequest | null {
+  return JSON.parse(sessionStorage.getItem(GONE_KEY) ?? "null") as GoneRequest | null;
+}
+
+export function rememberGone(gone: GoneRequest): GoneRequest {
+  tryToStore(sessionStorage, GONE_KEY, JSON.stringify(gone));
+  return gone;
+}
+
+export function forgetGone(): void {
+  sessionStorage.removeItem(GONE_KEY);
+}
+
 /** Whether two codes begin with the same six letters. */
 export const isSameCode = (one: string, other: string): boolean => shortOf(one) === shortOf(other);
 
