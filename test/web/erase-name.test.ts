@@ -32,6 +32,7 @@ describeInBrowser("the name of a person", () => {
       await expectCount(page.getByRole("checkbox", { checked: false }), 0);
       const texts = page.getByRole("button", { name: "Erase …" });
       await expectCount(texts, 2);
+      await page.getByText(/surname alone .* stay.* press “Show texts” first/).waitFor();
       await expectAccessible(page, "the places of a name");
       await expectNoSidewaysScroll(page, "the places of a name");
       await texts.first().click();
@@ -39,10 +40,10 @@ describeInBrowser("the name of a person", () => {
       await expectCount(texts, 1);
       await page.getByRole("button", { name: "Anonymise for good" }).click();
       await page.getByText("Nobody has this name.").waitFor();
-      // The text that was left stays on the page.
+      await page.getByText("1 text still has the name.").waitFor();
       await page.getByRole("region", { name: "Texts" }).getByRole("button", { name: "Erase …" }).click();
       await page.getByRole("button", { name: "Erase for good" }).click();
-      await page.getByText("No text that can be erased.").waitFor();
+      await page.getByText("No text that can be erased has the name.").waitFor();
       await expectCount(page.getByText(TRACE), 0);
     });
 
@@ -86,13 +87,18 @@ describeInBrowser("the name of a person", () => {
       await chair.locator(`datalist option[value="${name}"]`).waitFor({ state: "attached" });
     await chair.getByLabel("Speaker 1: name").fill("Head of KE");
     await chair.getByLabel("Speaker 2: name").pressSequentially("Head of ZM Railways");
+    await chair.getByLabel("Speaker 3: name").fill("Rapporteur africa");
+    await expectCount(chair.getByText("takes part in the conference"), 2);
+    await chair.getByRole("button", { name: "Somebody else with this name" }).last().click();
     await expectCount(chair.getByText("takes part in the conference"), 1);
     await expectAccessible(chair, "the speakers of a presentation");
     await chair.getByRole("button", { name: "Save the presentation" }).click();
     await chair.getByText("The presentation is saved.").waitFor();
-    expect(await speakers()).toEqual([kenya, { name: "Head of ZM Railways", participation: null }]);
+    const namesake = { name: "Rapporteur africa", participation: null };
+    expect(await speakers()).toEqual([kenya, { name: "Head of ZM Railways", participation: null }, namesake]);
 
-    await change(secretariat, "changeRoundTable", { roundTableId, title: "Railways" });
+    const titled = [roundTableId, conference.roundTableIds.get("plenary")!];
+    for (const id of titled) await change(secretariat, "changeRoundTable", { roundTableId: id, title: "Railways" });
     const { page } = await environment.visit(
       conference.codes.get("secretariat")!,
       `/conference/${conference.id}/personal-data`,
@@ -103,7 +109,7 @@ describeInBrowser("the name of a person", () => {
     await page.getByRole("button", { name: "Erase the name for good" }).click();
     await page.getByRole("region", { name: "What was done" }).getByText("A typed name was erased.").waitFor();
     await expectCount(page.getByRole("checkbox"), 1);
-    expect(await speakers()).toEqual([kenya, { name: "Head of ZM [erased]", participation: null }]);
-    expect((await read(secretariat, "roundTable", roundTableId, "title")).title).toBe("Railways");
+    expect(await speakers()).toEqual([kenya, { name: "Head of ZM [erased]", participation: null }, namesake]);
+    for (const id of titled) expect((await read(secretariat, "roundTable", id, "title")).title).toBe("Railways");
   });
 });

@@ -32,8 +32,8 @@ export function NameErasure({ conferenceId, name, participationId, onTextErased,
   const [keptIds, setKeptIds] = useState<string[]>([]);
   const mentions = data?.conference?.nameMentions;
   if (!mentions || fetching) return <Loading error={error} retry={() => execute({ requestPolicy: "network-only" })} />;
-  const toggle = (id: string): void =>
-    setKeptIds(keptIds.includes(id) ? keptIds.filter((other) => other !== id) : [...keptIds, id]);
+  const toggle = (ids: readonly string[]): void =>
+    setKeptIds(keptIds.includes(ids[0]!) ? keptIds.filter((other) => !ids.includes(other)) : [...keptIds, ...ids]);
   const erasable = mentions.filter(isErasable);
   const inRecord = mentions.filter((mention) => !isErasable(mention));
   return (
@@ -43,9 +43,9 @@ export function NameErasure({ conferenceId, name, participationId, onTextErased,
       ) : (
         <fieldset>
           <legend>{t("privacy.mentions")}</legend>
-          {erasable.map(({ mentionId, kind, excerpt }) => (
+          {linesOf(erasable).map(({ mentionId, kind, excerpt, ids }) => (
             <label key={mentionId} className="radio">
-              <input type="checkbox" checked={!keptIds.includes(mentionId)} onChange={() => toggle(mentionId)} />
+              <input type="checkbox" checked={!keptIds.includes(mentionId)} onChange={() => toggle(ids)} />
               <span>
                 <span className="small quiet">{t(`privacy.mention.${kind}`)}</span> <bdi>{excerpt}</bdi>
               </span>
@@ -76,3 +76,13 @@ export function NameErasure({ conferenceId, name, participationId, onTextErased,
 
 const isErasable = (mention: Mention): mention is Mention & { kind: Exclude<Mention["kind"], "RECORD"> } =>
   mention.kind !== "RECORD";
+
+/** Places that look the same, such as an item and its copies in the regions, share a line. */
+function linesOf<One extends Mention>(mentions: readonly One[]): (One & { ids: string[] })[] {
+  const lines = new Map<string, One & { ids: string[] }>();
+  for (const mention of mentions) {
+    const key = `${mention.kind} ${mention.excerpt}`;
+    lines.set(key, { ...mention, ids: [...(lines.get(key)?.ids ?? []), mention.mentionId] });
+  }
+  return [...lines.values()];
+}

@@ -136,7 +136,7 @@ function Person({ conferenceId, person, place, onShowTexts, onChanged }: PersonP
     if ((await anonymise.run({ input: { participationId, keptMentionIds } }))?.kind !== "done") return;
     done(null);
     // The person leaves the list, and the texts that still have the name must not.
-    onShowTexts({ words: name });
+    onShowTexts({ words: name, isErasedName: true });
   };
   return (
     <li aria-label={name}>

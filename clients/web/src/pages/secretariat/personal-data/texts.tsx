@@ -15,6 +15,8 @@ type Text = NonNullable<NonNullable<PersonalDataTextsQuery["conference"]>["erasa
 
 export interface TextFilter {
   readonly words?: string;
+  /** True if `words` is the name of somebody who was just anonymised, and so stands in no field of the page. */
+  readonly isErasedName?: boolean;
   readonly author?: Participant;
 }
 
@@ -103,11 +105,12 @@ function useTexts(filter: TextFilter, { conferenceId, onErased }: ListProps) {
 function Found({ filter, ...props }: ListProps & { readonly filter: TextFilter }) {
   const { texts, error, reload, erased } = useTexts(filter, props);
   if (!texts) return <Loading error={error} retry={reload} />;
+  const found = filter.isErasedName ? "privacy.textsStillNamed" : "privacy.textsFound";
   return (
     <>
       <p role="status" ref={reveal}>
         {filter.author && <bdi>{filter.author.displayName}: </bdi>}
-        {t(texts.length < MAX_TEXTS ? "privacy.textsFound" : "privacy.newestTexts", { count: texts.length })}
+        {t(texts.length < MAX_TEXTS ? found : "privacy.newestTexts", { count: texts.length })}
       </p>
       <ul>
         {texts.map((text) => (
