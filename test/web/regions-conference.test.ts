@@ -52,7 +52,7 @@ describeInBrowser("regions that have their round tables", () => {
       await expectCount(colleague.getByRole("dialog"), 0);
       await expectText(colleague.locator(".facilitator"), /are meeting already/);
       await colleague.close();
-      await expectText(observer.locator("main"), /The regions are meeting/);
+      await expectText(observer.locator("main"), /no seat there.*The regions are meeting/s);
       await expectText(desk.locator(".split-wall > .notice"), /United States/);
       await change(secretariat, "changeSeats", { roundTableId: tables.americas, seatDelegationIds: [idOf("org")] });
       await observer.waitForURL(`**/table/${tables.americas}`);

@@ -311,6 +311,10 @@ describeInBrowser("phones while the regions meet", () => {
       await postIdea(kenya, africa.breakoutId, "Ports have no scanners.");
       await expectText(zambia.locator(".idea-feed"), "Ports have no scanners.");
       expect(await zambia.locator(".idea-feed").innerText()).not.toContain("Kenya");
+      await strip.locator("summary").press("Enter");
+      await button(zambia, "Chair’s page").click();
+      await expectText(zambia.locator(".lead-note"), /2 ideas\./); // with hidden names, it cannot count the delegations
+      await button(zambia.locator(".facilitator"), "My delegation").click();
       await takeStep("Ask for priorities now");
       await zambia.getByRole("checkbox", { name: "Ports" }).check();
       await strip.getByRole("button", { name: "Close the ranking now" }).waitFor();

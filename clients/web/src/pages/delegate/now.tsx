@@ -16,7 +16,7 @@ import { Coming } from "./coming.js";
 import { isLeftBehind } from "../../features/moving/destination.js";
 import { CommentCount } from "./comment-count.js";
 import { Ended } from "./ended.js";
-import { LeftOut } from "./region/left-out.js";
+import { LeftOut } from "../../features/moving/left-out.js";
 import { RegionBreakout } from "./region-breakout.js";
 import { CheckIn } from "./voting/presence.js";
 import {

@@ -3,6 +3,7 @@ import { HallRegionsDocument, HallSplitProgressDocument } from "../../../api/gen
 import { useHallLanguages } from "../../../features/hall/hall-languages.js";
 import { PageNumber } from "../../../features/hall/pagination.js";
 import type { HallRoundTable } from "../../../features/hall/types.js";
+import { LeftOut } from "../../../features/moving/left-out.js";
 import { number } from "../../../messages/formats.js";
 import { locale, t } from "../../../messages/messages.js";
 import { causeOf } from "../../../parts/failure.js";
@@ -36,6 +37,7 @@ export function SplitScene({ roundTable }: { readonly roundTable: HallRoundTable
   );
   const page = usePage(pages.length);
   const { shown, turn } = pages[page]!;
+  const { delegation } = roundTable.myAdmission;
   return (
     <>
       <Head
@@ -48,6 +50,9 @@ export function SplitScene({ roundTable }: { readonly roundTable: HallRoundTable
         <br />
         {count !== null && count > 0 && t("split.minutesLeft", { count })}
       </Head>
+      {delegation && roundTable.conference.myRoundTable?.id === roundTable.id && (
+        <LeftOut delegationId={delegation.id} />
+      )}
       {!data && error && <p>{causeOf(error)}</p>}
       <div className="hall-split">
         {shown.map(({ id, name, meetingRoom, names }) => (
