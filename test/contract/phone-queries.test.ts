@@ -32,7 +32,7 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
   OwnDelegation: "One phone asks when its admission has ended.",
   CallsElsewhere: "Only a phone asks that is away from the open round table where its delegation works.",
   ConferenceCursors: "Only such a phone asks, and only when its cursors are no longer valid.",
-  DelegateRegion: "Only the few delegations ask that stay in the plenary during a split.",
+  RegionOfDelegation: "Only the few delegations ask that stay in the plenary during a split.",
   SecretBallotObstacle: "Only the lead of a region asks.",
   FormerDelegations: "It reads a few names by id, and only where a delegation that has left has written something.",
   DiscussionFiles: "One person opens the downloads.",
