@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
-import { Agent, type IncomingMessage, request } from "node:http";
+import http, { type IncomingMessage } from "node:http";
+import https from "node:https";
 import type { Socket } from "node:net";
 import { gunzipSync } from "node:zlib";
 import { WebSocket } from "ws";
@@ -11,6 +12,7 @@ import { webRequest } from "./operations.js";
 const PING_MS = 5_000;
 /** Shorter than the server's limit, so that no request is sent on a connection that it is closing. */
 const IDLE_MS = 55_000;
+const PAST_WARNING = { rejectUnauthorized: false };
 
 /** A phone or screen with the web app: its own HTTP connections and one WebSocket. It sends the web app's documents. */
 export class Device {
@@ -18,7 +20,7 @@ export class Device {
   onEvent: (message: string) => void = () => undefined;
   /** Why a subscription has failed; null if none has. */
   failure: string | null = null;
-  private readonly agent = new Agent({ keepAlive: true, maxSockets: 6, timeout: IDLE_MS });
+  private readonly agent: http.Agent;
   private socket: WebSocket | undefined;
   private pingTimer: NodeJS.Timeout | undefined;
   private readonly connections = new Set<Socket>();
@@ -33,7 +35,11 @@ export class Device {
     readonly locale = "EN",
     /** The checkout whose documents it sends; by default this one. */
     private readonly root?: string,
-  ) {}
+    readonly isEncrypted = false,
+  ) {
+    const { Agent } = isEncrypted ? https : http;
+    this.agent = new Agent({ keepAlive: true, maxSockets: 6, timeout: IDLE_MS, ...PAST_WARNING });
+  }
 
   /** All that the server has sent to this device, with the headers of HTTP and WebSocket. */
   get receivedBytes(): number {
@@ -70,7 +76,11 @@ export class Device {
       "content-type": "application/json",
       ...(this.token && { authorization: `Bearer ${this.token}` }),
     };
-    const sent = request(`http://127.0.0.1:${this.port}/graphql`, { method: "POST", agent: this.agent, headers });
+    const sent = (this.isEncrypted ? https : http).request(this.urlFor("http"), {
+      method: "POST",
+      agent: this.agent,
+      headers,
+    });
     const [response] = (await once(sent.end(JSON.stringify({ query, operationName, variables })), "response")) as [
       IncomingMessage,
     ];
@@ -91,7 +101,7 @@ export class Device {
   }
 
   async connect(): Promise<void> {
-    const socket = (this.socket = new WebSocket(`ws://127.0.0.1:${this.port}/graphql`, "graphql-transport-ws"));
+    const socket = (this.socket = new WebSocket(this.urlFor("ws"), "graphql-transport-ws", PAST_WARNING));
     socket.once("upgrade", (response) => this.connections.add(response.socket));
     await once(socket, "open");
     socket.send(JSON.stringify({ type: "connection_init", payload: { authorization: `Bearer ${this.token}` } }));
@@ -128,5 +138,9 @@ export class Device {
     clearTimeout(this.pingTimer);
     this.socket?.terminate();
     this.agent.destroy();
+  }
+
+  private urlFor(scheme: "http" | "ws"): string {
+    return `${scheme}${this.isEncrypted ? "s" : ""}://127.0.0.1:${this.port}/graphql`;
   }
 }

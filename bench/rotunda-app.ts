@@ -1,10 +1,11 @@
 import type { DocumentNode, GraphQLSchema } from "graphql";
 import { pino } from "pino";
-import { type App, createApp } from "../src/server/app.js";
+import { type App, createApp, INTERVALS } from "../src/server/app.js";
 import { type Config, readConfig } from "../src/config.js";
 import { type Infrastructure, openInfrastructure } from "../src/server/infrastructure.js";
 import { Context } from "../src/platform/graphql/context.js";
 import { wantsSnapshot } from "../src/platform/graphql/snapshot.js";
+import { ownCertificate } from "../src/server/meeting/own-certificate.js";
 import { buildRotundaSchema } from "../src/server/schema.js";
 import { createServices } from "../src/server/services.js";
 
@@ -19,6 +20,8 @@ export interface DataLocation {
 /** How to start the complete server. */
 export interface RotundaOptions extends DataLocation {
   readonly metrics?: boolean;
+  /** Whether it also takes TLS, with the certificate that a meeting makes. */
+  readonly isEncrypted?: boolean;
   /** Further environment variables. */
   readonly variables?: Readonly<Record<string, string>>;
 }
@@ -37,7 +40,9 @@ export function openBenchInfrastructure(location: DataLocation): Promise<Infrast
 /** Returns the complete server. It does not listen yet. */
 export async function openRotundaApp(options: RotundaOptions): Promise<App> {
   const log = pino({ level: "fatal" }, pino.destination(2));
-  return createApp(configOf(options), await openBenchInfrastructure(options), log);
+  const [config, infrastructure] = [configOf(options), await openBenchInfrastructure(options)];
+  const tls = options.isEncrypted ? await ownCertificate(config.keyDir, ["127.0.0.1"]) : null;
+  return createApp(config, infrastructure, log, INTERVALS, tls);
 }
 
 /** Returns the same schema with the same services, for use with another HTTP server. */

@@ -71,13 +71,14 @@ const USAGE = `Usage: npm run bench -- <scenario or group> [options]
   --servers A,B     measures only these: raw, corked, stock, mercurius, rotunda, apollo
   --megabytes N     stalled: how much data is sent while one client does not read (default 100)
   --against COMMIT  conference, capacity, plenary-vote, comments: also builds and measures this commit, and gives the ratios
+  --encrypted       conference: the phones use TLS as in a meeting, and a run without it gives the ratios
   --parts A,B       conference: only these of ${PART_NAMES.join(", ")}
   --delays A,B      conference, capacity, split: milliseconds each way to PostgreSQL, such as 0,2
   --nodes A,B       conference, capacity, split: numbers of nodes, such as 1,2
   --conferences A,B capacity: how many conferences play at once (default 1,6,10)
   --profile FOLDER  conference, capacity, split: writes a CPU profile of each part and node, except those of --against
   --no-write        changes neither bench/results nor the documentation.
-                    --servers, --parts, --delays, --nodes, --conferences and --profile imply it
+                    --servers, --encrypted, --parts, --delays, --nodes, --conferences and --profile imply it
   --help            prints this text
 
 Set BENCH_POSTGRES_URL to a PostgreSQL server on which the benchmarks may create and drop databases. The default is
@@ -90,6 +91,7 @@ const options = {
   servers: { type: "string" },
   megabytes: { type: "string" },
   against: { type: "string" },
+  encrypted: { type: "boolean", default: false },
   parts: { type: "string" },
   delays: { type: "string" },
   nodes: { type: "string" },
@@ -129,6 +131,7 @@ async function main(): Promise<number> {
     rounds: readNumber("rounds", values.rounds),
     servers: values.servers?.split(",").map((name) => name.trim()) ?? null,
     megabytes: readNumber("megabytes", values.megabytes),
+    encrypted: values.encrypted,
     parts: values.parts?.split(",") ?? null,
     delays: values.delays?.split(",").map((value) => readNumber("delays", value, 0)!) ?? null,
     nodes: values.nodes?.split(",").map((value) => readNumber("nodes", value)!) ?? null,
@@ -139,6 +142,7 @@ async function main(): Promise<number> {
   const isComplete = !(
     values.short ||
     values.servers ||
+    values.encrypted ||
     values.parts ||
     values.delays ||
     values.nodes ||

@@ -10,6 +10,8 @@ export interface Settings {
   readonly megabytes: number | null;
   /** Another commit, which is measured in the same run. */
   readonly against: Build | null;
+  /** Whether the phones of the working tree use TLS. */
+  readonly encrypted: boolean;
   /** These four choose what `conference` measures. Null: its own choice. */
   readonly parts: readonly string[] | null;
   readonly delays: readonly number[] | null;

@@ -20,6 +20,7 @@ export interface ClusterOptions {
   /** Milliseconds each way to PostgreSQL. */
   readonly delay: number;
   readonly nodes: number;
+  readonly isEncrypted: boolean;
   /** Settings of the nodes. */
   readonly variables: Readonly<Record<string, string>>;
   /** The folder for CPU profiles. */
@@ -48,14 +49,14 @@ export class Cluster {
   ) {}
 
   static run(options: ClusterOptions, work: (cluster: Cluster) => Promise<void>): Promise<void> {
-    const { build, plan, delay, variables } = options;
+    const { build, plan, delay, isEncrypted, variables } = options;
     return withDatabaseOf(build, conferenceFilesOf(seatingsOf(plan)), async ({ databaseUrl, dataDir }) => {
       const { host, port, user, password, database } = new pg.Client({ connectionString: databaseUrl! });
       const target = host.startsWith("/") ? { path: `${host}/.s.PGSQL.${port}` } : { host, port };
       const proxy = await Child.start("conference/database-proxy.js", { target, delay } satisfies ProxyOptions);
       const login = [user, password].map((part) => encodeURIComponent(part ?? "")).join(":");
       const proxiedUrl = `postgres://${login}@127.0.0.1:${proxy.port}/${database}`;
-      const server = { databaseUrl: proxiedUrl, dataDir, metrics: true, variables };
+      const server = { databaseUrl: proxiedUrl, dataDir, metrics: true, isEncrypted, variables };
       const nodes: Child[] = [];
       const cluster = new Cluster(options, nodes, proxy, { databaseUrl: databaseUrl!, dataDir });
       try {
@@ -73,7 +74,8 @@ export class Cluster {
   addDevice(): Device {
     const index = this.devices.length;
     const { port } = this.nodes[Math.floor(index / LOCALES.length) % this.nodes.length]!;
-    const device = new Device(port, "", LOCALES[index % LOCALES.length], this.options.build.root);
+    const { build, isEncrypted } = this.options;
+    const device = new Device(port, "", LOCALES[index % LOCALES.length], build.root, isEncrypted);
     this.devices.push(device);
     return device;
   }

@@ -105,7 +105,8 @@ interface Sample extends Measurement {
 async function run(setups: readonly Setup[], settings: Settings): Promise<Outcome> {
   const failures = new Failures();
   const samples: Sample[] = [];
-  const builds = settings.against ? [CURRENT, settings.against] : [CURRENT];
+  const other = settings.against ?? (settings.encrypted ? { ...CURRENT, name: "unencrypted" } : null);
+  const builds = other ? [CURRENT, other] : [CURRENT];
   for (const setup of setups)
     for (let round = 0; round < (settings.rounds ?? 1); round += 1) {
       const measured: Sample[] = [];
@@ -173,6 +174,7 @@ async function measure(build: Build, setup: Setup, settings: Settings, failures:
     variables: isCrowded ? CAPACITY_VARIABLES : {},
     delay,
     nodes,
+    isEncrypted: isCurrent && settings.encrypted,
     profile: isCurrent ? settings.profile : null,
   };
   if (parts.includes("browser")) buildPages(build);

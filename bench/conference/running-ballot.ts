@@ -33,7 +33,7 @@ export async function withRunningBallot(
   await cluster.renewTokens();
   const textId = await room.proposeText();
   const ballotId = await room.openBallot(textId);
-  const phones = room.heads.map(({ port, token }) => ({ port, token }));
+  const phones = room.heads.map(({ port, token, isEncrypted }) => ({ port, token, isEncrypted }));
   const options: VoterOptions = { root: cluster.options.build.root, ballotId, phones };
   const confirmedKeys: string[] = [];
   await withChild("conference/voters.js", options, async (voters) => {

@@ -8,7 +8,7 @@ import { childOptions } from "../settings.js";
 export interface VoterOptions {
   readonly root: string;
   readonly ballotId: string;
-  readonly phones: readonly { readonly port: number; readonly token: string }[];
+  readonly phones: readonly { readonly port: number; readonly token: string; readonly isEncrypted: boolean }[];
 }
 
 /** The command "stop" returns one for each vote since "start". */
@@ -49,7 +49,9 @@ class Voter {
   }
 }
 
-const voters = phones.map(({ port, token }) => new Voter(new Device(port, token, "EN", root)));
+const voters = phones.map(
+  ({ port, token, isEncrypted }) => new Voter(new Device(port, token, "EN", root, isEncrypted)),
+);
 let turn = 0;
 let isVoting = false;
 let voting: Promise<SentVote[]>;
