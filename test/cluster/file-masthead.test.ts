@@ -52,7 +52,7 @@ beforeAll(async () => {
     [`${start}/PL/PRI`]: `priorities/${plenary.id}`,
     [`${start}/PL/R.1`]: `negotiating-text/${plenary.recommendationId}`,
     [`${start}/PL/R.2/VOTE`]: `ballot-result/${ballotId}`,
-    [`${start}/CONCL`]: `conclusions/${conferenceId}`,
+    [`${start}/CONCL`]: `internal-conclusions/${conferenceId}`,
   };
 });
 

@@ -53,7 +53,7 @@ describe.each(["postgres", "redis"])("three nodes that are connected by %s", (tr
   it("send the events of one node to the clients of all nodes, through the transport and not only by polling", async () => {
     if (!cluster) return;
     const withoutPolling = await openServer(
-      { ...environment, DATABASE_URL: cluster.databaseUrl, KEY_DIR: cluster.keyDir },
+      { ...environment, DEMO: "on", DATABASE_URL: cluster.databaseUrl, KEY_DIR: cluster.keyDir },
       { pollEvents: 3_600_000 },
     );
     const after = await cursor();

@@ -207,7 +207,8 @@ describeInBrowser("a whole conference", () => {
 
     await step("the secretariat translates it", async () => {
       await openDeskPage(secretariat, "Documents", "Texts");
-      await secretariat.getByRole("link", { name: "Translate into French" }).first().click();
+      const ofPlenary = secretariat.getByRole("region", { name: /^Plenary/ }); // the region's list can load first
+      await ofPlenary.getByRole("link", { name: "Translate into French" }).click();
       for (const text of FRENCH) {
         await secretariat.locator(".translation textarea").fill(text);
         await press(secretariat, "Next paragraph");
