@@ -191,6 +191,8 @@ describe("erasing a name", () => {
       { kind: "CONFERENCE", excerpt: "For Kenya" },
       { kind: "ROUND_TABLE", excerpt: "With Kenya" },
     ]);
+    const mistyped = { participationId, keptMentionIds: [mentions[0].mentionId.slice(0, -1)] };
+    expect(await secretariat.mutate("anonymisePerson", mistyped)).toMatchObject({ code: "INVALID_INPUT" });
     for (const _ of ["first", "repeat"])
       await change(secretariat, "anonymisePerson", { participationId, keptMentionIds: [mentions[0].mentionId] });
     expect(await titles()).toEqual(["For Kenya", "With [erased]"]);

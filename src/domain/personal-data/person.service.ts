@@ -102,20 +102,21 @@ export class PersonService {
   }
 
   private async eraseTyped(viewer: Viewer, input: EraseNameInput, personIds: readonly string[]): Promise<void> {
-    const { conferenceId: originalId, keptMentionIds } = input;
+    const [originalId, keptIds] = [input.conferenceId, input.keptMentionIds ?? []];
     const sought = { name: new Name(input.name), personIds };
-    const { isKept, isKeptInCopy } = keptMentions(keptMentionIds ?? []);
+    const { isKept, isKeptInCopy } = keptMentions(keptIds);
     const erase = (actor: { accountId: string | null }, erasure: NameErasure): Promise<void> =>
       this.transactions.run(actor, (tx) => eraseName(tx, erasure, this.onConferenceChange));
     await erase(viewer, {
       ...sought,
       isKept,
+      keptIds,
       conferenceId: originalId,
       findRecorder: (tx) => lockAsSecretariat(tx, viewer),
     });
     for (const { conferenceId } of await this.transactions.read((tx) => tx.findBy(PracticeCopy, { originalId }))) {
       const findRecorder = (): Promise<Recorder> => Promise.resolve({ id: null, conferenceId });
-      await erase({ accountId: null }, { ...sought, isKept: isKeptInCopy, conferenceId, findRecorder });
+      await erase({ accountId: null }, { ...sought, isKept: isKeptInCopy, keptIds: [], conferenceId, findRecorder });
     }
   }
 

@@ -29,9 +29,14 @@ const SetExternalId = mutationResult(
   [InvalidInput],
 );
 
-const AnonymisePerson = mutationResult("anonymisePerson", "The person was anonymised.", {
-  participation: [Participation, "The person, without a name."],
-});
+const AnonymisePerson = mutationResult(
+  "anonymisePerson",
+  "The person was anonymised.",
+  {
+    participation: [Participation, "The person, without a name."],
+  },
+  [InvalidInput],
+);
 
 const EraseName = mutationResult("eraseName", "The name was erased.", { conference: [Conference, "The conference."] }, [
   InvalidInput,

@@ -49,6 +49,9 @@ const EXCEPTIONS: Readonly<Record<string, (scene: Scene) => Prepared | Promise<P
   addDelegations: () => ({ delegations: [{ countryCode: "AW" }] }),
   addStaff: () => ({ isCredentialsOfficer: true, appointments: [] }),
   admitJoinRequests: () => ({ checkInAt: undefined }),
+  anonymisePerson: async ({ conference }) => ({
+    participationId: await participationOf(await conference.as("head-us")),
+  }),
   answerPoll: async ({ head, secretariat, presentationId }) => ({
     sender: head,
     pollId: await openPoll(secretariat, presentationId, { kind: "WORDS", options: null }),

@@ -10,6 +10,7 @@ import { holdStructure } from "../../conference/lock-conference.js";
 import { Presentation, Slides } from "../../presentations/presentation.entity.js";
 import { publishChange } from "../../presentations/presentation.service.js";
 import { AgendaChangedEvent, ProgrammeChangedEvent } from "../../programme/programme.events.js";
+import { refuseInput } from "../../refusals.js";
 import { lockAllRoundTables } from "../../round-table/access.js";
 import { lockTranslations } from "../../translation/stored-translations.js";
 import { PersonalDataRecordKind, type RenewedHashes } from "../personal-data.entity.js";
@@ -20,6 +21,8 @@ import { writeErased } from "./write-erased.js";
 
 export interface NameErasure extends Sought {
   readonly isKept: (mention: Mention) => boolean;
+  /** What the user has named in this conference. */
+  readonly keptIds: readonly string[];
   /** Runs when the conference is locked. Refuses a viewer who has left the secretariat meanwhile. */
   readonly findRecorder: (tx: Transaction) => Promise<Recorder>;
 }
@@ -27,10 +30,10 @@ export interface NameErasure extends Sought {
 /** Erases a name in all typed fields of a conference. It searches before it locks, because the locks stop all votes. */
 export async function eraseName(tx: Transaction, erasure: NameErasure, onChange: ConferenceChangeHook): Promise<void> {
   const { conferenceId, name } = erasure;
-  const found = (await findMentions(tx, erasure)).filter(
-    (mention) => mention.kind !== NameMentionKind.RECORD && !erasure.isKept(mention),
-  );
+  const all = await findMentions(tx, erasure);
+  const found = all.filter((mention) => mention.kind !== NameMentionKind.RECORD && !erasure.isKept(mention));
   if (found.length === 0) return;
+  requireKnown(erasure.keptIds, all);
   await holdStructure(tx, conferenceId, "write");
   const roundTableIds = (await lockAllRoundTables(tx, conferenceId)).map(({ id }) => id).sort();
   const lock = { mode: "for_no_key_update" } as const;
@@ -59,6 +62,13 @@ export async function eraseName(tx: Transaction, erasure: NameErasure, onChange:
   await record(tx, recorder, erased, changes);
   await onChange(tx, conferenceId);
   await publishProgramme(tx, roundTableIds, erased);
+}
+
+/** A wrong id would erase for good what the user meant to keep. */
+function requireKnown(keptIds: readonly string[], mentions: readonly Mention[]): void {
+  const known = new Set(mentions.map(({ mentionId }) => mentionId));
+  if (keptIds.some((id) => !known.has(id)))
+    refuseInput("VALUE_UNKNOWN", "keptMentionIds", "One of these does not have the name. Read nameMentions again.");
 }
 
 /** Returns what the audit trail has of these rows of one table. */
