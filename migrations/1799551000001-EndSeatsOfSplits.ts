@@ -41,8 +41,8 @@ const LAST_EVENTS = "'SPLIT_CHANGED', 'ROUND_TABLES_CHANGED', 'DELEGATION_CHANGE
 const KINDS = `'SEATS_CHANGED', 'ROUND_TABLE_CREATED', ${LAST_EVENTS}`;
 
 /**
- * Old events are only in the audit trail. A seat without `began_at` came with its round table. A split has created that if one
- * statement has stored the events of both.
+ * Old events are only in the audit trail. A seat without `began_at` came with its round table. A split counts as the creator of
+ * that round table if its event follows within a second, because one statement stores all events of a mutation.
  */
 const MARK = `
   WITH observer AS (

@@ -40,9 +40,9 @@ export async function requireSecretariat(
 
 /**
  * Keeps the structure of a conference as it is until the end of the transaction, for example the seats by which a
- * mutation finds its round tables. Only changes of the structure, erasures, messages of a split and the close of the
- * conference take it exclusively. It comes before all other locks, so a mutation that holds it cannot deadlock with those, in whichever order it
- * takes the others. A mutation with the shared lock must not lock the conference after a round table.
+ * mutation finds its round tables. Only changes of the structure, erasures, messages of a split, a region's first item of its
+ * own and the close of the conference take it exclusively. It comes before all other locks, so a mutation that holds it cannot
+ * deadlock with those, in whichever order it takes the others. A mutation with the shared lock must not lock the conference after a round table.
  */
 export async function holdStructure(
   tx: EntityManager,
