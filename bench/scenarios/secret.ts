@@ -7,6 +7,7 @@ import { BallotOpeningService } from "../../src/domain/ballot/opening/ballot-ope
 import { BallotMode, VoteChoice } from "../../src/domain/ballot/ballot.enums.js";
 import { VotingService } from "../../src/domain/ballot/votes/voting.service.js";
 import { BallotClosingService } from "../../src/domain/ballot/decisions/ballot-closing.service.js";
+import { DeadlineWatch } from "../../src/domain/ballot/schedule/deadline-watch.js";
 import { SealingService } from "../../src/domain/ballot/secret/sealing.service.js";
 import { SecretVotingService } from "../../src/domain/ballot/secret/secret-voting.service.js";
 import { openKeyStore } from "../../src/platform/sealing/key-store.js";
@@ -62,7 +63,7 @@ async function run(settings: Settings): Promise<Outcome> {
         client,
         roundTable: roundTable!,
         opening: new BallotOpeningService(transactions, sealing),
-        closing: new BallotClosingService(transactions, sealing),
+        closing: new BallotClosingService(transactions, sealing, new DeadlineWatch(transactions, sealing, 1_000)),
         cast: (mode, accountId, ballotId, index) => {
           const viewer = viewerOf(accountId);
           if (mode === BallotMode.RECORDED)

@@ -4,6 +4,7 @@ import { BallotOpeningService } from "../../src/domain/ballot/opening/ballot-ope
 import { VoteChoice } from "../../src/domain/ballot/ballot.enums.js";
 import { VotingService } from "../../src/domain/ballot/votes/voting.service.js";
 import { BallotClosingService } from "../../src/domain/ballot/decisions/ballot-closing.service.js";
+import { DeadlineWatch } from "../../src/domain/ballot/schedule/deadline-watch.js";
 import { trailTerms } from "../../src/server/trail-terms.js";
 import type { Viewer } from "../../src/domain/identity/viewer.policy.js";
 import { SealingService } from "../../src/domain/ballot/secret/sealing.service.js";
@@ -73,7 +74,7 @@ async function measureVotes(
   const sealing = new SealingService(transactions, keyStore, () => undefined, false);
   const opening = new BallotOpeningService(transactions, sealing);
   const voting = new VotingService(transactions);
-  const closing = new BallotClosingService(transactions, sealing);
+  const closing = new BallotClosingService(transactions, sealing, new DeadlineWatch(transactions, sealing, 1_000));
   const ballots = await Promise.all(
     roundTables.map(async ({ voters, chairId, recommendationId }) => {
       const { ballot } = await opening.open(viewerOf(chairId), { recommendationId });

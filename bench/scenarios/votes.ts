@@ -4,6 +4,7 @@ import { VoteChoice } from "../../src/domain/ballot/ballot.enums.js";
 import { VotingService } from "../../src/domain/ballot/votes/voting.service.js";
 import { SealingService } from "../../src/domain/ballot/secret/sealing.service.js";
 import { BallotClosingService } from "../../src/domain/ballot/decisions/ballot-closing.service.js";
+import { DeadlineWatch } from "../../src/domain/ballot/schedule/deadline-watch.js";
 import type { Viewer } from "../../src/domain/identity/viewer.policy.js";
 import type { Infrastructure } from "../../src/server/infrastructure.js";
 import { createDraftingGroups, openPlenary, type VotingRoundTable } from "../round-tables.js";
@@ -144,7 +145,7 @@ async function withEnvironment(
       pgbench,
       voting: new VotingService(transactions),
       opening: new BallotOpeningService(transactions, sealing),
-      closing: new BallotClosingService(transactions, sealing),
+      closing: new BallotClosingService(transactions, sealing, new DeadlineWatch(transactions, sealing, 1_000)),
       demoClient: new DemoClient(server.port),
       server,
       loadGenerator,

@@ -167,9 +167,10 @@ export async function closeTrail({ conference: name, dryRun }: { conference: str
   const check = async (tx: EntityManager, id: string): Promise<void> => {
     await requireNoOpenBallot(tx, id);
     if (await hasUnpublishedConclusions(tx, id))
-      process.stderr.write(
-        `Warning: the conclusions of ${name} are not published. Once its audit trail is closed, they never can be.\n`,
+      throw new CommandRefused(
+        `The conclusions of ${name} are not published, and never could be afterwards. Let its secretariat publish them first, under Conclusions or with arrangeConclusions and publishConclusions.`,
       );
+    await requireNoOpenConsultation(tx, id);
   };
   const wasOpen = await withInfrastructure(config, async ({ database, keys }) => {
     const id = await conferenceNamed(database, name);
@@ -205,6 +206,19 @@ async function requireNoOpenBallot(tx: EntityManager, conferenceId: string): Pro
     [conferenceId],
   );
   if (open) throw new CommandRefused(`A ballot is open at the round table ${open.code}. Close or cancel it first.`);
+}
+
+/** It would go on taking answers, and its results could never be published. */
+async function requireNoOpenConsultation(tx: EntityManager, conferenceId: string): Promise<void> {
+  const [open]: { title: string }[] = await tx.query(
+    `SELECT title FROM consultation
+     WHERE conference_id = $1 AND opened_at IS NOT NULL AND published_at IS NULL AND closes_at > clock_timestamp()`,
+    [conferenceId],
+  );
+  if (open)
+    throw new CommandRefused(
+      `The consultation “${open.title}” is open. Let the secretariat close it first, under Consultation or with closeConsultation.`,
+    );
 }
 
 /** Adds an event about access codes to the audit trail of the conference that they open. Those of an administrator open none. */

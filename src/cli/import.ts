@@ -7,8 +7,9 @@ import {
   type Problem,
   readConferenceFile,
 } from "../domain/conference-import/file/conference-file.rules.js";
-import { accessCodeExpiry, credentialsWarnings } from "../domain/conference-import/file/import-warnings.rules.js";
+import { credentialsWarnings } from "../domain/conference-import/file/import-warnings.rules.js";
 import type { ConferenceLoader, LoadedConference } from "../domain/conference-import/conference-loader.service.js";
+import { accessCodeExpiry } from "../domain/conference/access/access-codes.service.js";
 import { pointerTo } from "../domain/conference/checks/problem.rules.js";
 import { DataRejected } from "../platform/database/batch-insert.js";
 import type { Infrastructure } from "../server/infrastructure.js";

@@ -145,7 +145,7 @@ admin
   .command("close-trail")
   .description("closes the audit trail of a conference, and ends its proceedings for good")
   .requiredOption("--conference <name>", "SERIES/NUMBER, such as HNCB/15", conferenceName)
-  .option("--dry-run", "show warnings, such as unpublished conclusions, and change nothing")
+  .option("--dry-run", "only check whether it can be closed")
   .action(lazy(loadAdmin, "closeTrail"));
 admin
   .command("delete-conference")

@@ -60,7 +60,7 @@ function lineOf(ballot: BallotRecount): string[] {
 /** ADOPTED and NOT_ADOPTED beside the symbol of a text always mean a decision on it or on an amendment. */
 function outcomeOf({ outcome, motion, objections }: BallotRecount): string {
   if (outcome === null) return "none";
-  if (motion === null) return outcome;
+  if (motion === null) return outcome === "NOT_ADOPTED" && objections > 0 ? "NO_CONSENSUS" : outcome;
   const [yes, no] = motion === "NO_ACTION" ? ["CARRIED", "DEFEATED"] : ["RETAINED", "NOT_RETAINED"];
   if (outcome === "NOT_ADOPTED") return `${motion}:${objections > 0 ? "NO_CONSENSUS" : no}`;
   return `${motion}:${outcome === "ADOPTED" ? yes : outcome}`;

@@ -69,7 +69,7 @@ export const REASONS = {
     "An adopted amendment contradicts this one. The chair can let it lapse or put it to the vote.",
   AMENDMENT_IN_RECORD: "The words of the amendment are part of a ballot or of a text, so they cannot be erased.",
   AMENDMENT_PUT_TO_VOTE: "An amendment is being put to the vote.",
-  AMENDMENTS_PENDING: "These amendments must be decided first.",
+  AMENDMENTS_PENDING: "These amendments must be decided first, or these proposals worded or declined.",
   BALLOT_ALREADY_OPEN: "A ballot on this recommendation is open.",
   BALLOT_OPEN: "A ballot is open. It must be closed or cancelled first.",
   DECISION_NOT_DECLARED: "The decision of a closed ballot must be declared first.",
@@ -83,8 +83,10 @@ export const REASONS = {
   POINTS_OF_ORDER_ONLY: "While a ballot is open, only points of order about the vote are possible.",
   QUORUM_NOT_MET: "Too few delegations are present.",
   RECOMMENDATION_UNSETTLED: "The recommendation has open amendments or a ballot that is not declared.",
+  REFERENCES_PENDING: "Changes have shifted or broken references in the text. The chair must correct or keep each.",
   ROUND_TABLES_OPEN: "Round tables of the conference are still open.",
   TEXT_PUT_TO_VOTE: "Voting on the recommendation has begun.",
+  TEXTS_LEFT_OUT: "The conclusions would lack these texts of the regions, and the request does not name them.",
   TOO_FEW_SPONSORS: "The recommendation needs more sponsors.",
   TRANSLATION_MISSING: "The text that this one refers to must be translated first.",
   VOTE_WAITS_FOR_CONFIRMATION: "A vote of this delegation waits for its confirmation.",
@@ -101,6 +103,7 @@ export const REASONS = {
   COUNTDOWN_RUNNING: "The countdown is already running.",
   NO_CONSENSUS: "Nothing was adopted by consensus in this ballot, so it takes no reservation.",
   RESERVATION_RECORDED: "The delegation has already recorded its reservation.",
+  ANSWER_CHANGED: "The delegation has another vote, answer or position than the one that the request replaces.",
   ANSWERED_BY_DELEGATION: "The delegation has answered itself, and staff cannot change that.",
   DELEGATION_TOOK_PART:
     "Since its check-in, the delegation has acted itself or was eligible in a ballot at this round table.",
@@ -340,7 +343,7 @@ export const REASONS = {
   NOT_FOUND: "The object does not exist, or the viewer may not see it.",
   SITTINGS_CLASH: "Sittings need the same meeting room, round table or people at the same time.",
   CONCURRENT_EDIT: "Somebody else has changed the same paragraphs in another way.",
-  STALE_VERSION: "The object has changed since the client loaded it.",
+  STALE_VERSION: "The object is not as the sender saw it.",
 } as const;
 
 export type ErrorReason = keyof typeof REASONS;

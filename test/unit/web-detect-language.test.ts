@@ -1,5 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import { detectLanguage, suggestLanguage } from "../../clients/web/src/parts/languages/detect-language.js";
+import { detectLanguage, suggestLanguage } from "../../common/detect-language.js";
 import { messagesOf, PARTS } from "../support/web-catalogues.js";
 
 const LOCALES = ["AR", "EN", "FR", "ES"] as const;

@@ -36,7 +36,7 @@ query DemoItem($id: ID!) {
           id state text wordingHash canBeAgreed supporterIds opponentIds proposedBy { id } paragraph { paragraphId }
         }
         votingOrder { amendment { id } }
-        ballots(withMotions: true) { id state mode version amendment { id } }
+        ballots { id state mode version amendment { id } }
       }
     }
   }

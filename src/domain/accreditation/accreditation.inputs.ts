@@ -18,7 +18,7 @@ export class DecideCredentialsInput {
   @Field(() => Credentials, {
     nullable: true,
     description:
-      "The credentials that the officer saw. If they have changed since, the mutation returns `InvalidState`. Omit it to skip this check.",
+      "The credentials that the officer saw; those before the first decision if omitted. Others give CREDENTIALS_CHANGED.",
   })
   expectedCredentials?: Credentials | null;
 }
@@ -90,13 +90,6 @@ export class EnrolDelegatesInput {
 
   @Field(() => Boolean, { description: "True: only return what the list would change. False: apply the list." })
   dryRun!: boolean;
-
-  @Field(() => Boolean, {
-    nullable: true,
-    description:
-      "True: a new name that is probably a mistake is a problem, unless its line has `isNameConfirmed`. This finds placeholders such as TBC, and names that differ from another one only in accents or punctuation.",
-  })
-  isStrict?: boolean | null;
 }
 
 @InputType({ description: "Input for changing the function of a delegate." })

@@ -12,6 +12,7 @@ import { CREDENTIAL_DECISION_ROWS, VOTING_RIGHT_ROWS } from "../conference/deleg
 import { Credentials, Delegation, DelegationKind } from "../conference/delegations/delegation.entity.js";
 import { VotingRightRecord } from "../conference/delegations/voting-right-record.entity.js";
 import { refuseInput, refuseState, refuseViewer, requireRoom } from "../refusals.js";
+import { requireSeen } from "../require-seen.js";
 import { HeadMissing } from "./accreditation.errors.js";
 import { ErrorReason } from "../error-reason.enums.js";
 import type { Viewer } from "../identity/viewer.policy.js";
@@ -69,7 +70,15 @@ export class CredentialsService {
       const before = delegation.credentials;
       if (before === Credentials[decision]) return delegation;
       await requireExamined(tx, delegation);
-      requireExpected(delegation, input.expectedCredentials ?? before);
+      const first = await tx.findOneBy(CredentialDecision, { delegationId: id, number: 1 });
+      requireSeen({
+        field: "expectedCredentials",
+        sent: input.expectedCredentials,
+        ifOmitted: first?.before ?? before,
+        current: before,
+        refusal: { reason: "CREDENTIALS_CHANGED", state: before },
+        objects: [delegation],
+      });
       requireNext(delegation, decision);
       if (decision === CredentialsRuling.ACCEPTED) await requireHeads(tx, [delegation]);
       const quorumBefore = await quorumStatusesOf(tx, roundTableIds);
@@ -92,7 +101,7 @@ export class CredentialsService {
       const open = all.filter(({ delegation }) => delegation.credentials !== Credentials.ACCEPTED);
       const delegations = open.map(({ delegation }) => delegation);
       for (const access of open) requireNotOwn(access);
-      for (const delegation of delegations) requireExpected(delegation, Credentials.PENDING);
+      for (const delegation of delegations) requirePending(delegation);
       await requireHeads(tx, delegations);
       const quorumBefore = await quorumStatusesOf(tx, [...new Set(open.flatMap((one) => one.roundTableIds))]);
       if (open.length > 0) await recordDecisions(tx, open, CredentialsRuling.ACCEPTED, reason);
@@ -101,7 +110,7 @@ export class CredentialsService {
     });
   }
 
-  /** Excludes a delegation from later ballots. It may still speak and counts for the quorum. Repeating it changes nothing. */
+  /** Excludes a delegation from later ballots. It may still speak, and stays in the base of the quorum. Repeating it changes nothing. */
   suspendVoting(viewer: Viewer, delegationId: string, reason: string): Promise<Delegation> {
     return this.setVoting(viewer, delegationId, reason, true);
   }
@@ -129,6 +138,7 @@ export class CredentialsService {
       const count = await tx.countBy(VotingRightRecord, { delegationId: id });
       const message = "The voting rights of a delegation can change {quota} times.";
       requireRoom("QUOTA_REACHED", count, QUOTAS.votingRightRecords, message);
+      const quorumBefore = await quorumStatusesOf(tx, roundTableIds);
       await tx.update(Delegation, { id }, { votingSuspended });
       const recordId = uuidv7();
       await tx.query(
@@ -139,6 +149,7 @@ export class CredentialsService {
       await tx.audit(VOTING_RIGHT_ROWS, { id: recordId });
       const kind = votingSuspended ? VotingRightsSuspendedEvent : VotingRightsRestoredEvent;
       tx.publish(kind, [delegation.conferenceId, ...roundTableIds], { delegationId: id });
+      await publishQuorumChangesSince(tx, quorumBefore);
       return { ...delegation, votingSuspended };
     });
   }
@@ -156,15 +167,11 @@ async function requireExamined(tx: EntityManager, delegation: Delegation): Promi
   refuseState("CREDENTIALS_STATE", delegation.credentials, message, [delegation]);
 }
 
-function requireExpected(delegation: Delegation, expected: Credentials): void {
-  const { credentials: current } = delegation;
-  if (current === expected) return;
-  refuseState(
-    "CREDENTIALS_CHANGED",
-    current,
-    `The credentials have changed from ${expected} to ${current}. Check them, then decide again.`,
-    [delegation],
-  );
+function requirePending(delegation: Delegation): void {
+  const { credentials } = delegation;
+  if (credentials === Credentials.PENDING) return;
+  const message = `The credentials are ${credentials}, no longer PENDING. Check them, then use decideCredentials.`;
+  refuseState("CREDENTIALS_CHANGED", credentials, message, [delegation]);
 }
 
 function requireNext(delegation: Delegation, decision: CredentialsRuling): void {

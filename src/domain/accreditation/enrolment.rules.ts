@@ -21,7 +21,6 @@ export function planEnrolment(
   rows: readonly ListedRow[],
   rosters: readonly DelegationRoster[],
   contacts: readonly StoredContact[] = [],
-  isStrict = false,
   holders: readonly Holder[] = [],
 ): PlannedRow[] {
   const find = delegationFinder(rosters);
@@ -39,7 +38,7 @@ export function planEnrolment(
   for (const isKnown of [true, false])
     for (const [index, row] of rows.entries())
       if (Boolean(ids[index]?.holder) === isKnown)
-        identified[index] = identify(row, lines[index]!, ids[index]!, find(row.country), people, isStrict);
+        identified[index] = identify(row, lines[index]!, ids[index]!, find(row.country), people);
   let planned = planContacts(identified, rows, contacts);
   // A line can depend on another one, such as the old head on the new head. So each new problem can cause others.
   for (let problems = -1; problems < countProblems(planned);) {
@@ -70,11 +69,10 @@ function identify(
   id: ListedId | null,
   { found, isClear }: FoundDelegations<DelegationRoster>,
   people: ReadonlyMap<DelegationRoster, KnownPeople>,
-  isStrict: boolean,
 ): PlannedRow {
   const delegation = isClear ? found[0]! : null;
   const name = normalizeText(row.name);
-  const check = row.isNameConfirmed ? "EXACT" : isStrict ? "STRICT" : "LENIENT";
+  const check = row.isNameConfirmed ? "EXACT" : "STRICT";
   const identity = delegation
     ? people.get(delegation)!.identify(name, line, check, id)
     : { problem: countryProblem(row.country, found) };

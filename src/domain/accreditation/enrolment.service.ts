@@ -55,7 +55,7 @@ export class EnrolmentService {
     tx: Transaction,
     viewer: Viewer,
     id: string,
-    { rows, dryRun, isStrict }: EnrolDelegatesInput,
+    { rows, dryRun }: EnrolDelegatesInput,
   ): Promise<EnrolmentRow[]> {
     await requireSecretariat(tx, viewer, id);
     if (rows.length < 1 || rows.length > MOST_ROWS)
@@ -75,7 +75,7 @@ export class EnrolmentService {
     const addresses = rows.flatMap(({ email }) => readAddress(email ?? "") ?? []);
     const contacts = hasContacts ? await contactsOf(tx, id, delegationIds, addresses) : [];
     const rosters = await rostersOf(tx, delegations, delegationIds);
-    const planned = planEnrolment(rows, rosters, contacts, isStrict === true, await holdersOf(tx, id, externalIds));
+    const planned = planEnrolment(rows, rosters, contacts, await holdersOf(tx, id, externalIds));
     const valid = planned.filter((row) => !row.problem);
     if (!dryRun && valid.length < planned.length)
       refuse(new EnrolmentHasProblems(planned.map((row) => new EnrolmentRow(row))));

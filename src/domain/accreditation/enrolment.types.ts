@@ -42,7 +42,8 @@ export class DelegateRowInput {
 
   @Field(() => Boolean, {
     nullable: true,
-    description: "True: the name is right as it is written, and anybody with a similar name is another person.",
+    description:
+      "True: the name is right as it is written. Otherwise a placeholder such as TBC is a problem, and so is a new name that differs from another only in accents or punctuation.",
   })
   isNameConfirmed?: boolean | null;
 

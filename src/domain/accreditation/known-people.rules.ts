@@ -3,8 +3,8 @@ import type { CurrentDelegate, DelegationRoster, FormerDelegate } from "./enrolm
 import type { Holder, ListedId } from "./external-ids.rules.js";
 import { areSimilar, exactName, nameProblem, newNameProblem, type Spelling, spellingOf } from "./person-names.rules.js";
 
-/** STRICT reports names that are probably mistakes, and LENIENT accepts them. EXACT also matches no other spelling. */
-export type NameCheck = "STRICT" | "LENIENT" | "EXACT";
+/** STRICT reports names that are probably mistakes. EXACT accepts them, and matches no other spelling. */
+export type NameCheck = "STRICT" | "EXACT";
 
 interface Identity {
   readonly member?: CurrentDelegate | null;

@@ -58,7 +58,8 @@ const COUNTS = `
          CASE b.mode WHEN 'SECRET' THEN (SELECT count(*) FILTER (WHERE has_voted)::int FROM ballot_eligibility e WHERE e.ballot_id = b.id) END AS marked,
          b.closed_at IS NOT NULL AS closed,
          CASE WHEN b.closed_at IS NULL THEN
-           (SELECT count(*)::int FROM delegation d WHERE d.id = ANY(${presentDelegationIds("b.round_table_id")}) AND ${OF_QUORUM_BASE})
+           (SELECT count(*)::int FROM delegation d WHERE d.id = ANY(${presentDelegationIds("b.round_table_id")}) AND ${OF_QUORUM_BASE}
+              AND d.id = ANY(ARRAY(SELECT delegation_id FROM ballot_eligibility WHERE ballot_id = b.id)))
          ELSE coalesce((SELECT present_at_close FROM decision WHERE ballot_id = b.id), b.present_at_open) END AS present
   FROM ballot b JOIN rule_set r ON r.id = b.rule_set_id
   CROSS JOIN LATERAL (${TALLY}) v

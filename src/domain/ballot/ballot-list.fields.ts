@@ -54,12 +54,6 @@ class BallotPageArgs extends PageArgs {
 
   @Field(() => BallotOrder, { defaultValue: BallotOrder.OPENED_AT_ASC, description: "The order of the ballots." })
   orderBy!: BallotOrder;
-
-  @Field(() => Boolean, {
-    defaultValue: false,
-    description: "Whether to add the ballots on motions. `Ballot.motion` tells them from the others.",
-  })
-  withMotions!: boolean;
 }
 
 const BallotConnection = connectionOf(Ballot, "Ballot");
@@ -103,12 +97,12 @@ function ballotsAt(
   context: Context,
   listName: string,
   roundTables: readonly RoundTable[],
-  { filterBy, orderBy, withMotions, ...args }: BallotPageArgs,
+  { filterBy, orderBy, ...args }: BallotPageArgs,
 ): Promise<Page<Ballot>> {
   return loadPage(context, args, {
     name: `${listName} ${orderBy}`,
-    from: "ballot item WHERE round_table_id = ANY($1) AND ($3 OR motion_id IS NULL) AND ($2::text[] IS NULL OR state = ANY($2))",
-    parameters: [inRegions(roundTables, filterBy?.regionIds).map(({ id }) => id), filterBy?.state ?? null, withMotions],
+    from: "ballot item WHERE round_table_id = ANY($1) AND ($2::text[] IS NULL OR state = ANY($2))",
+    parameters: [inRegions(roundTables, filterBy?.regionIds).map(({ id }) => id), filterBy?.state ?? null],
     orderBy: orderBy.startsWith("CLOSED_AT")
       ? "coalesce(extract(epoch FROM closed_at), 1e12)"
       : "extract(epoch FROM opened_at)",

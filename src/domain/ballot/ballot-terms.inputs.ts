@@ -1,4 +1,5 @@
 import { Field, ID, InputType, Int } from "type-graphql";
+import { OPENED_VERSION } from "../recommendation/versions/version-guards.js";
 import { BallotMode, Majority, TallyVisibility } from "./ballot.enums.js";
 
 /** How delegations decide, whatever the ballot is on. */
@@ -37,8 +38,7 @@ export abstract class BallotTermsInput {
 
   @Field(() => Int, {
     nullable: true,
-    description:
-      "The number of the version of the text that the chair saw. If the text has changed since, the reason of the refusal is NEW_VERSION.",
+    description: OPENED_VERSION,
   })
   expectedVersion?: number | null;
 }

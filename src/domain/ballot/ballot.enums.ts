@@ -116,6 +116,8 @@ registerEnumType(VoteChoice, {
 export enum Outcome {
   ADOPTED = "ADOPTED",
   NOT_ADOPTED = "NOT_ADOPTED",
+  /** Stored as NOT_ADOPTED; see `shownOutcome()`. */
+  NO_CONSENSUS = "NO_CONSENSUS",
   NO_QUORUM = "NO_QUORUM",
   ANNULLED = "ANNULLED",
 }
@@ -125,6 +127,7 @@ registerEnumType(Outcome, {
   valuesConfig: {
     ADOPTED: { description: "The majority was reached." },
     NOT_ADOPTED: { description: "The majority was not reached." },
+    NO_CONSENSUS: { description: "A delegation objected to the consensus. Nothing is decided, and a vote can follow." },
     NO_QUORUM: {
       description:
         "Too few delegations were present at the close, or too few votes were cast. A new ballot on the question may be opened.",

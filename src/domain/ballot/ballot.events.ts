@@ -113,9 +113,16 @@ export class BallotLockingEvent extends BallotStateEvent<{ seconds: number; clos
 @roundTableEvent(
   "COUNTDOWN_STOPPED",
   actorForEveryone,
-  "The chair stopped the countdown to the close of a ballot. The ballot is OPEN again.",
+  "The chair stopped the countdown to the close of a ballot, or its deadline was dropped. The ballot is OPEN.",
 )
-export class CountdownStoppedEvent extends BallotStateEvent {}
+export class CountdownStoppedEvent extends BallotStateEvent<{ isAfterOutage?: true }> {
+  @Field(() => Boolean, {
+    description: "Whether the deadline was dropped, because it passed while no server could take votes.",
+  })
+  get isAfterOutage(): boolean {
+    return this.payload.isAfterOutage === true;
+  }
+}
 
 @roundTableEvent(
   "BALLOT_EXTENDED",

@@ -20,6 +20,7 @@ import { RoundTable } from "../round-table/round-table.entity.js";
 import { Ballot } from "./ballot.entity.js";
 import { ballotById, ballotsOf, countsIn, decisionOf, ownVote, voteJustCast, votesOf } from "./ballot.loaders.js";
 import * as policy from "./ballot.policy.js";
+import { shownExplanation, shownOutcome } from "./decisions/decision.rules.js";
 import { provenRoll } from "./eligible-delegation.loaders.js";
 import { DecisionProofObject } from "./proof.types.js";
 import { proofObject, tallyOf } from "./proof.js";
@@ -217,7 +218,13 @@ export class DecisionResolver {
   })
   async outcome(@Root() decision: Decision, @Ctx() context: Context): Promise<Outcome> {
     const ballot = await context.load(ballotById, decision.ballotId);
-    return ballot?.state === BallotState.ANNULLED ? Outcome.ANNULLED : decision.outcome;
+    return ballot?.state === BallotState.ANNULLED ? Outcome.ANNULLED : shownOutcome(decision);
+  }
+
+  @shareable
+  @FieldResolver(() => String, { description: "An explanation of the decision in one or two sentences (English)." })
+  explanation(@Root() decision: Decision): string {
+    return shownExplanation(decision);
   }
 
   @shareable

@@ -1,6 +1,7 @@
 import { Field, ID, InputType } from "type-graphql";
 import { Locale } from "../../platform/graphql/locale.js";
 import { KEY_DESCRIPTION } from "../../platform/graphql/mutation.js";
+import { OPENED_WORDING } from "../recommendation/amendments/amendment-guards.js";
 import { BallotMode, VoteChoice } from "./ballot.enums.js";
 import { BallotTermsInput } from "./ballot-terms.inputs.js";
 
@@ -29,6 +30,9 @@ export class OpenBallotInput extends BallotTermsInput {
       "An amendment to the recommendation, to vote on the amendment instead of the whole text. It must be IN_ORDER or PROPOSED, or REJECTED if the rule set allows another round. If it is PROPOSED, opening the ballot rules that it is in order.",
   })
   amendmentId?: string | null;
+
+  @Field(() => String, { nullable: true, description: OPENED_WORDING })
+  wordingHash?: string | null;
 
   @Field(() => String, {
     nullable: true,
@@ -66,7 +70,14 @@ export abstract class VoteInput {
 export class CastVoteInput extends VoteInput {}
 
 @InputType({ description: "The input of changeVote." })
-export class ChangeVoteInput extends VoteInput {}
+export class ChangeVoteInput extends VoteInput {
+  @Field(() => VoteChoice, {
+    nullable: true,
+    description:
+      "The vote that this one replaces. Another one gives ANSWER_CHANGED, so a request that was held up undoes no later change. If omitted, any vote is replaced.",
+  })
+  expectedChoice?: VoteChoice | null;
+}
 
 @InputType({ description: "The input of closeBallot." })
 export class CloseBallotInput {

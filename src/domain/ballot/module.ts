@@ -34,6 +34,7 @@ import { RollCallVoteService } from "./procedure/roll-call-vote.service.js";
 import { VoteIntentionService } from "./procedure/vote-intention.service.js";
 import { DecisionRecountResolver, RecountResolver } from "./decisions/recount.fields.js";
 import { DecisionAbsenceResolver, EligibleDelegationsResolver } from "./eligibility/eligible-delegation.fields.js";
+import { DeadlineWatch } from "./schedule/deadline-watch.js";
 import { KeyCleanupService } from "./secret/key-cleanup.service.js";
 import { SealingService } from "./secret/sealing.service.js";
 import { SecretVotingService } from "./secret/secret-voting.service.js";
@@ -53,8 +54,6 @@ import {
 } from "./motions/motion.fields.js";
 import { MotionMutations } from "./motions/motion.mutations.js";
 import { ConsensusReservation } from "./procedure/reservation.entity.js";
-
-motionEvents.declareBallotEvents([ballotEvents, procedureEvents, secretEvents]);
 
 /**
  * A delegation has at most one vote in a ballot. No stored data links a secret vote to its delegation. Clients see the
@@ -111,10 +110,12 @@ export const ballotModule: DomainModule = {
     "OpenBallotSuccess.warnings": (_, __, { ballot }: { ballot: Ballot }) => ballot.warnings,
     "OpenMotionSuccess.warnings": (_, __, { motion }: { motion: Motion }) => motion.ballot.warnings,
   },
-  create({ transactions, keys, keyStore, isDurable, encryption, log }) {
+  create({ transactions, keys, keyStore, isDurable, encryption, intervals, log }) {
     const sealing = new SealingService(transactions, keyStore, log, isDurable, encryption);
     const opening = new BallotOpeningService(transactions, sealing);
-    const closing = new BallotClosingService(transactions, sealing);
+    const interval = intervals["closeDueBallots"] ?? 1_000;
+    const deadlines = new DeadlineWatch(transactions, sealing, interval);
+    const closing = new BallotClosingService(transactions, sealing, deadlines);
     const congestion = new Congestion();
     const voting = new VotingService(transactions, congestion);
     const secretVoting = new SecretVotingService(transactions, keys, sealing, congestion);
@@ -159,13 +160,14 @@ export const ballotModule: DomainModule = {
         new ReadInResolver(),
       ],
       jobs: [
-        { name: "closeDueBallots", interval: 1_000, run: () => closing.closeDue() },
+        { name: "closeDueBallots", interval, run: () => closing.closeDue() },
         { name: "deleteBallotKeys", interval: 60_000, run: checkKeys },
       ],
       async prepare() {
         await checkKeys(); // a crash can leave keys behind
         const problem = await transactions.read((tx) => sealing.findProblem(tx));
         if (problem) log(`secret ballots are not possible on this server: ${problem}`);
+        await deadlines.start();
       },
       hasPriorityWork: () => congestion.isDelaying,
     };

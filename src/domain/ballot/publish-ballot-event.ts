@@ -6,7 +6,7 @@ import * as motions from "./motion.events.js";
 
 /**
  * Publishes an event of a ballot to the subscribers of its round table and to those of the ballot. For the ballot on a
- * motion, it is stored under a kind of `MotionEvent`, so that nobody takes it for a step in the decision on the text.
+ * motion, it is stored under a kind of `MotionEvent`.
  */
 export function publishBallotEvent<Own extends Payload, Given extends Own>(
   tx: Transaction,

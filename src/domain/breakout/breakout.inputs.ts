@@ -1,5 +1,6 @@
 import { Field, ID, InputType } from "type-graphql";
 import { Locale } from "../../platform/graphql/locale.js";
+import { OMITTED_LOCALE } from "../round-table/require-locale.js";
 
 @InputType()
 export abstract class BreakoutSettingsInput {
@@ -11,7 +12,7 @@ export abstract class BreakoutSettingsInput {
 
   @Field(() => Locale, {
     nullable: true,
-    description: "The language of the question; EN if omitted. The question stays as it is in the other languages.",
+    description: `The language of the question. The question stays as it is in the other languages. ${OMITTED_LOCALE}`,
   })
   locale?: Locale | null;
 

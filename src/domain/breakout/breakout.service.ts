@@ -1,3 +1,4 @@
+import type { EntityManager } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireId, requireText } from "../../platform/graphql/input.js";
 import { Locale } from "../../platform/graphql/locale.js";
@@ -6,6 +7,7 @@ import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseState } from "../refusals.js";
 import { lockRow, requireChair, requireItemNotOver, requireNotOver } from "../round-table/access.js";
 import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
+import { requireLocale } from "../round-table/require-locale.js";
 import { noteTypedTitle } from "../translation/stored-translations.js";
 import { Breakout } from "./breakout.entity.js";
 import { BreakoutChangedEvent, BreakoutClosedEvent, BreakoutOpenedEvent } from "./breakout.events.js";
@@ -83,7 +85,7 @@ export async function resumeBreakoutOf(tx: Transaction, agendaItemId: string): P
 }
 
 async function openBreakout(tx: Transaction, breakout: Breakout, input: BreakoutSettingsInput): Promise<Breakout> {
-  const { changes, settings } = readSettings(breakout, input);
+  const { changes, settings } = await readSettings(tx, breakout, input);
   if (changes.title ?? changes.titleTranslations) await noteTypedTitle(tx, "breakout", breakout, settings.locale);
   await tx.update(Breakout, { id: breakout.id }, { ...changes, isOpen: true, resumesWithItem: false });
   tx.publish(BreakoutOpenedEvent, breakout.roundTableId, { ...keysOf(breakout), ...settings });
@@ -111,7 +113,7 @@ export async function changeSettings(
   breakout: Breakout,
   input: BreakoutSettingsInput,
 ): Promise<Breakout> {
-  const { changes, settings } = readSettings(breakout, input);
+  const { changes, settings } = await readSettings(tx, breakout, input);
   if (Object.keys(changes).length === 0) return breakout;
   if (changes.title ?? changes.titleTranslations) await noteTypedTitle(tx, "breakout", breakout, settings.locale);
   await tx.update(Breakout, { id: breakout.id }, changes);
@@ -120,8 +122,8 @@ export async function changeSettings(
 }
 
 /** Checks the settings of an input. Returns the columns that they change, and the settings for the event. */
-function readSettings(breakout: Breakout, input: BreakoutSettingsInput) {
-  const locale = input.locale ?? Locale.EN;
+async function readSettings(tx: EntityManager, breakout: Breakout, input: BreakoutSettingsInput) {
+  const locale = await requireLocale(tx, breakout.roundTableId, input.locale, [input.question]);
   const question = input.question == null ? null : requireText("question", input.question, MAX_TITLE_LENGTH);
   const hidesNames = input.hidesNames ?? breakout.hidesNames;
   if (hidesNames !== breakout.hidesNames && breakout.postedCount > 0)

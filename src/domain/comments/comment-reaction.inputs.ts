@@ -11,7 +11,7 @@ export class SupportCommentInput {
   @Field(() => Date, {
     nullable: true,
     description:
-      "The `editedAt` of the comment as the user saw it, or else its `postedAt`. If it was edited since, support is refused with COMMENT_EDITED. If omitted, any wording is supported.",
+      "The `editedAt` of the comment as the supporter has read it. Omit it for the first wording. Another one gives COMMENT_EDITED.",
   })
   seenWordingAt?: Date | null;
 }

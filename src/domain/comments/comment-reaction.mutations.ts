@@ -4,6 +4,7 @@ import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors
 import { input, mutation, mutationResult, safeToRepeat } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
+import { NotPresent } from "../round-table/round-table.errors.js";
 import {
   MarkCommentsReadInput,
   ReopenCommentInput,
@@ -17,7 +18,7 @@ const SupportComment = mutationResult(
   "supportComment",
   "The support was given or taken back.",
   { comment: [Comment, "The comment."] },
-  [InvalidState],
+  [InvalidState, NotPresent],
 );
 
 const ResolveComment = mutationResult(

@@ -4,9 +4,11 @@ import { findIn } from "../../platform/graphql/row-loaders.js";
 import { delegateByParticipation } from "../conference/delegations/delegation.loaders.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { RATES } from "../quotas.rules.js";
-import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
+import { refuseInput, refuseViewer } from "../refusals.js";
+import { requireSeen } from "../require-seen.js";
 import { requireNotOver } from "../round-table/access.js";
 import { viewerRoleOf } from "../round-table/admission.policy.js";
+import { AutomaticCheckIn, readPresenceCheck } from "../round-table/attendance/automatic-check-in.js";
 import { limitRate } from "../round-table/limit-rate.js";
 import { ReadMarkQueue } from "../round-table/read-marks/read-mark-queue.js";
 import type { Recommendation } from "../recommendation/recommendation.entity.js";
@@ -26,8 +28,10 @@ import { lockComment, requireNotWithdrawn } from "./lock-comment.js";
 /** What readers do with a comment. All methods are safe to repeat. */
 export class CommentReactionService {
   private readonly readMarks: ReadMarkQueue<Recommendation>;
+  private readonly checkIn: AutomaticCheckIn;
 
   constructor(private readonly transactions: Transactions) {
+    this.checkIn = new AutomaticCheckIn(transactions);
     this.readMarks = new ReadMarkQueue(transactions, async (tx, id) => {
       const comment = await findIn(tx, commentById, id);
       const subject = comment && (await findIn(tx, shownRecommendationById, comment.recommendationId));
@@ -36,7 +40,14 @@ export class CommentReactionService {
   }
 
   /** Adds or takes back the support of the viewer's delegation. */
-  async support(viewer: Viewer, { commentId, isSupported, seenWordingAt }: SupportCommentInput): Promise<Comment> {
+  support(viewer: Viewer, input: SupportCommentInput): Promise<Comment> {
+    return this.checkIn.around(viewer, () => this.writeSupport(viewer, input));
+  }
+
+  private async writeSupport(
+    viewer: Viewer,
+    { commentId, isSupported, seenWordingAt }: SupportCommentInput,
+  ): Promise<Comment> {
     const id = requireId(commentId);
     return this.transactions.run(viewer, async (tx) => {
       const { comment, roundTable, admission } = await lockComment(tx, viewer, id);
@@ -47,9 +58,18 @@ export class CommentReactionService {
       requireNotWithdrawn(comment);
       const author = await findIn(tx, delegateByParticipation, comment.authorId);
       if (isSupported && author?.delegationId === delegationId) refuseViewer("OWN_COMMENT");
-      if (isSupported && seenWordingAt && comment.editedAt && comment.editedAt > seenWordingAt)
-        refuseState("COMMENT_EDITED", "EDITED", "The comment was edited meanwhile. Read it again.", [comment]);
+      const { editedAt } = comment;
+      if (isSupported && editedAt)
+        requireSeen({
+          field: "seenWordingAt",
+          sent: seenWordingAt,
+          ifOmitted: null,
+          current: editedAt,
+          refusal: { reason: "COMMENT_EDITED", state: "EDITED" },
+          objects: [comment],
+        });
       await limitRate(tx, admission, "commentReactions", RATES.commentReactions);
+      if (isSupported) (await readPresenceCheck(tx, roundTable.id, [delegationId]))({ delegationId, admission });
 
       const others = comment.supporterIds.filter((one) => one !== delegationId);
       await tx.update(Comment, { id }, { supporterIds: isSupported ? [...others, delegationId] : others });

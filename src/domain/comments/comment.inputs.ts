@@ -57,6 +57,12 @@ export class EditCommentInput {
 
   @Field(() => Locale, { nullable: true, description: "The language of the new text; unchanged if omitted." })
   locale?: Locale | null;
+
+  @Field(() => String, {
+    nullable: true,
+    description: "The text that this one replaces. Another one gives COMMENT_EDITED. If omitted, any is replaced.",
+  })
+  expectedBody?: string | null;
 }
 
 @InputType({ description: "Input for withdrawing a comment." })

@@ -2,6 +2,7 @@ import { Resolver } from "type-graphql";
 import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
+import { NotPresent } from "../round-table/round-table.errors.js";
 import { Comment } from "./comment.entity.js";
 import { EditCommentInput, PostCommentInput, WithdrawCommentInput } from "./comment.inputs.js";
 import type { CommentService } from "./comment.service.js";
@@ -9,6 +10,7 @@ import type { CommentService } from "./comment.service.js";
 const PostComment = mutationResult("postComment", "The comment was posted.", { comment: [Comment, "The comment."] }, [
   InvalidInput,
   InvalidState,
+  NotPresent,
 ]);
 
 const EditComment = mutationResult("editComment", "The comment was edited.", { comment: [Comment, "The comment."] }, [

@@ -14,8 +14,10 @@ import { notifyDelegations } from "../notices/notify-about-corrections.js";
 import { notifyAboutComment } from "../notices/notify.js";
 import { refuseViewer } from "../refusals.js";
 import { shownRecommendationById } from "../recommendation/recommendation.loaders.js";
+import { requireSeen } from "../require-seen.js";
 import { viewerRoleOf } from "../round-table/admission.policy.js";
 import { lockRoundTable, requireNotOver } from "../round-table/access.js";
+import { AutomaticCheckIn, readPresenceCheck } from "../round-table/attendance/automatic-check-in.js";
 import { limitRate } from "../round-table/limit-rate.js";
 import { forgetTranslations } from "../translation/stored-translations.js";
 import { Comment, CommentAudience } from "./comment.entity.js";
@@ -34,14 +36,22 @@ const MAX_BODY_LENGTH = 5_000;
  * transaction they lock the round table, check what the viewer may do, write, and publish an event.
  */
 export class CommentService {
+  private readonly checkIn: AutomaticCheckIn;
+
   /** `rate`: how many comments a delegation can post or edit at a round table in ten minutes. */
   constructor(
     private readonly transactions: Transactions,
     private readonly rate: number,
-  ) {}
+  ) {
+    this.checkIn = new AutomaticCheckIn(transactions);
+  }
 
   /** Posts a comment or a reply. */
-  async post(viewer: Viewer, input: PostCommentInput): Promise<Comment> {
+  post(viewer: Viewer, input: PostCommentInput): Promise<Comment> {
+    return this.checkIn.around(viewer, () => this.write(viewer, input));
+  }
+
+  private async write(viewer: Viewer, input: PostCommentInput): Promise<Comment> {
     const recommendationId = requireId(input.recommendationId);
     const parentId = input.parentId ? requireId(input.parentId) : null;
     const body = requireText("body", input.body, MAX_BODY_LENGTH);
@@ -52,7 +62,11 @@ export class CommentService {
       const recommendation = await findIn(tx, shownRecommendationById, recommendationId);
       if (!recommendation) return refuse(new NotFound());
       const { roundTable, admission } = await lockRoundTable(tx, viewer, recommendation.roundTableId);
-      await lockCommentsOf(tx, recommendationId);
+      const delegationId = admission.seat?.delegationId;
+      const [, requirePresent] = await inOneRoundTrip([
+        lockCommentsOf(tx, recommendationId),
+        readPresenceCheck(tx, roundTable.id, delegationId ? [delegationId] : []),
+      ]);
       if (!mayComment(admission)) refuseViewer("OBSERVERS_EXCLUDED", "Observers cannot post comments.");
       requireNotOver(roundTable);
       const parent = parentId ? await tx.findOneBy(Comment, { id: parentId, recommendationId }) : null;
@@ -76,6 +90,7 @@ export class CommentService {
           mentions,
         }),
       ]);
+      if (delegationId) requirePresent({ delegationId, admission });
       const repliedToIds = comment.parentId ? await authorsInThread(tx, recommendationId, comment.parentId) : [];
       await notify(tx, comment, comment.notifiedDelegationIds, repliedToIds);
       tx.publish(CommentPostedEvent, roundTable.id, aboutComment(comment), { record: { comment: [auditRow] } });
@@ -94,8 +109,18 @@ export class CommentService {
       requireNotWithdrawn(comment);
       const latest = await findIn(tx, latestEditOf, id);
       const locale = input.locale ?? comment.locale;
-      const hasNewWords = body !== (latest ?? comment).body;
+      const { body: current } = latest ?? comment;
+      const hasNewWords = body !== current;
       if (!hasNewWords && locale === comment.locale) return comment;
+      const refusal = { reason: "COMMENT_EDITED", state: "EDITED" } as const;
+      requireSeen({
+        field: "expectedBody",
+        sent: input.expectedBody,
+        ifOmitted: current,
+        current,
+        refusal,
+        objects: [comment],
+      });
       await limitRate(tx, admission, "comments", this.rate);
 
       const mentions = await readMentions(tx, roundTable.id, body);

@@ -1,6 +1,6 @@
 import { Arg, Ctx, Field, FieldResolver, ID, ObjectType, Resolver, Root } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
-import { Locale, textIn, type Translations } from "../../platform/graphql/locale.js";
+import { Locale } from "../../platform/graphql/locale.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { Conference } from "../conference/conference.entity.js";
@@ -8,15 +8,8 @@ import { participationIn } from "../conference/conference.loaders.js";
 import { mayManage } from "../conference/conference.policy.js";
 import type { Participation } from "../conference/participation.entity.js";
 import { printedLabel } from "../recommendation/reading/printed-label.rules.js";
-import { Conformity, type RecommendationText } from "../recommendation/versions/recommendation-version.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
-import {
-  paragraphsOf,
-  type PlacedParagraph,
-  recommendationsOfItem,
-  textsOf,
-  versionsOf,
-} from "../recommendation/recommendation.loaders.js";
+import { paragraphsOf, type PlacedParagraph, recommendationsOfItem } from "../recommendation/recommendation.loaders.js";
 import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { roundTableById } from "../round-table/round-table.loaders.js";
 import { lineageOf } from "../forwarding/lineage.loaders.js";
@@ -37,64 +30,6 @@ export class Conclusion {
   id!: string;
   @Field(() => String, { description: "The document symbol." })
   symbol!: string;
-  title!: string;
-  titleTranslations!: Translations;
-  currentVersion!: number;
-}
-
-@Resolver(() => Conclusion)
-export class ConclusionResolver {
-  @shareable
-  @FieldResolver(() => String, {
-    description: "The title in one language, or the original title if there is no conformed translation.",
-  })
-  async title(
-    @Root() conclusion: Conclusion,
-    @Arg("locale", () => Locale, LANGUAGE) locale: Locale | null,
-    @Ctx() context: Context,
-  ): Promise<string> {
-    const { title, titleTranslations } = conclusion;
-    return locale && (await textOf(context, conclusion, locale)) ? textIn(locale, title, titleTranslations) : title;
-  }
-
-  @shareable
-  @FieldResolver(() => String, {
-    nullable: true,
-    description: "The endorsed text in one language; null if there is no conformed translation into that language.",
-  })
-  async text(
-    @Root() conclusion: Conclusion,
-    @Arg("locale", () => Locale, LANGUAGE) locale: Locale | null,
-    @Ctx() context: Context,
-  ): Promise<string | null> {
-    return (await textOf(context, conclusion, locale))?.text ?? null;
-  }
-
-  @shareable
-  @FieldResolver(() => [ConclusionsParagraph], { description: "The paragraphs, in order." })
-  async paragraphs(
-    @Root() conclusion: Conclusion,
-    @Arg("locale", () => Locale, LANGUAGE) locale: Locale | null,
-    @Ctx() context: Context,
-  ): Promise<ConclusionsParagraph[]> {
-    const version = (await context.load(versionsOf, conclusion.id)).find(
-      (one) => one.number === conclusion.currentVersion,
-    )!;
-    const isConformed = (await textOf(context, conclusion, locale)) !== null;
-    return paragraphsIn(await context.load(paragraphsOf, version.id), locale ?? version.originalLocale, isConformed);
-  }
-}
-
-/** Returns the original text or a conformed translation. Draft translations are not part of the conclusions. */
-async function textOf(
-  context: Context,
-  { id, currentVersion }: Conclusion,
-  locale: Locale | null,
-): Promise<RecommendationText | null> {
-  const version = (await context.load(versionsOf, id)).find((one) => one.number === currentVersion);
-  const texts = version ? await context.load(textsOf, version.id) : [];
-  const text = texts.find((one) => one.locale === (locale ?? version?.originalLocale));
-  return text && text.conformity !== Conformity.DRAFT ? text : null;
 }
 
 @Resolver(() => Conference)

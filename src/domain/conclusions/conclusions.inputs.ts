@@ -37,8 +37,14 @@ export class PublishConclusionsInput {
 
   @Field(() => Int, {
     nullable: true,
-    description:
-      "The version of the draft that the user has seen. If it is not the current version, the mutation returns `StaleVersion`. If omitted, the current draft is published.",
+    description: "The version of the draft that the sender has read; 1 if omitted. Another one gives `StaleVersion`.",
   })
   expectedVersion?: number | null;
+
+  @Field(() => [ID], {
+    nullable: true,
+    description:
+      "The texts that stay out for good although a region has adopted them: those that were not forwarded, and undecided ones of the plenary that were forwarded or merged. `undecidedRecommendations` lists them among others. An unnamed one gives TEXTS_LEFT_OUT.",
+  })
+  leftOutIds?: string[] | null;
 }

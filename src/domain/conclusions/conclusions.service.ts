@@ -2,7 +2,7 @@ import type { EntityManager } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireDistinct, requireId, requireText } from "../../platform/graphql/input.js";
 import type { Locale } from "../../platform/graphql/locale.js";
-import { InvalidState, NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
+import { InvalidState, NotFound } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Conference } from "../conference/conference.entity.js";
 import { mayManage } from "../conference/conference.policy.js";
@@ -11,6 +11,7 @@ import type { ConferenceChangeHook } from "../conference/conference.service.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
 import { RecommendationState } from "../recommendation/recommendation.entity.js";
+import { requireVersion } from "../require-seen.js";
 import { lockRoundTable, requireNoOpenBallot } from "../round-table/access.js";
 import { RoundTable, RoundTableKind, RoundTableState } from "../round-table/round-table.entity.js";
 import { Conclusions } from "./conclusions.entity.js";
@@ -53,7 +54,7 @@ export class ConclusionsService {
       const preamble = requirePreamble(input.preamble);
       if (conclusions?.publishedAt) refuse(alreadyPublished());
       const version = conclusions?.version ?? 0;
-      if (input.expectedVersion !== version) refuse(new StaleVersion(version));
+      requireVersion(input.expectedVersion, version);
       for (const { locale } of preamble)
         if (!conference.workingLanguages.includes(locale))
           refuseInput("NOT_WORKING_LANGUAGE", "preamble", `${locale} is not a working language of the conference.`);
@@ -67,24 +68,24 @@ export class ConclusionsService {
   /** Publishes the document to all participants. It can never change afterwards. Safe to repeat. */
   async publish(
     viewer: Viewer,
-    { conferenceId, expectedVersion }: PublishConclusionsInput,
+    { conferenceId, expectedVersion, leftOutIds }: PublishConclusionsInput,
   ): Promise<ArrangedConclusions> {
     return this.asSecretariat(
       viewer,
       conferenceId,
       async (tx, { conference, plenary, participationId, conclusions }) => {
-        const version = conclusions?.version ?? 0;
-        if (expectedVersion != null && expectedVersion !== version) refuse(new StaleVersion(version));
-        if (conclusions?.publishedAt) return;
         if (!conclusions)
           return refuseState(
             "CONCLUSIONS_INCOMPLETE",
             "DRAFT",
             "Nothing is arranged yet. Use arrangeConclusions first.",
           );
+        requireVersion(expectedVersion, conclusions.version);
+        if (conclusions.publishedAt) return;
         await requireNoOpenBallot(tx, plenary.id, plenary.state);
         await requireDeclared(tx, plenary);
         await requireComplete(tx, plenary.id);
+        await requireNamed(tx, conference.id, leftOutIds?.map(requireId) ?? []);
         const document = await readDocument(tx, conference.id);
         const hash = documentHash(document);
         const paragraphs = await paragraphsOfItems(
@@ -202,6 +203,24 @@ async function requireComplete(tx: EntityManager, plenaryId: string): Promise<vo
     state === RecommendationState.ADOPTED ? `${symbol} has no place yet` : `${symbol} is ${state} now`,
   );
   refuseState("CONCLUSIONS_INCOMPLETE", "DRAFT", `${problems.join("; ")}. Arrange the conclusions again.`, rows);
+}
+
+/** The conclusions never change, so what a region has adopted and the plenary has not decided stays out of them for good. */
+async function requireNamed(tx: EntityManager, conferenceId: string, leftOutIds: readonly string[]): Promise<void> {
+  const texts: { id: string; symbol: string }[] = await tx.query(
+    `SELECT r.id, r.symbol FROM recommendation r JOIN round_table t ON t.id = r.round_table_id
+     WHERE t.conference_id = $1 AND r.removed_at IS NULL AND CASE t.kind
+       WHEN 'PLENARY' THEN r.state IN ('PROPOSED', 'UNDER_CONSIDERATION') AND EXISTS (SELECT FROM recommendation_origin WHERE recommendation_id = r.id)
+       ELSE r.state = 'ADOPTED' AND NOT EXISTS (SELECT FROM drafting_group WHERE round_table_id = t.id) END
+     ORDER BY t.position, r.number`,
+    [conferenceId],
+  );
+  const named = new Set(leftOutIds);
+  const unnamed = texts.filter(({ id }) => !named.has(id));
+  if (unnamed.length === 0) return;
+  const symbols = unnamed.map(({ symbol }) => symbol).join(", ");
+  const message = `The plenary has not decided on ${symbols}. Use forwardRecommendation and openBallot first or, to leave them out for good, send \`leftOutIds: ${JSON.stringify(texts.map(({ id }) => id))}\`.`;
+  refuseState("TEXTS_LEFT_OUT", "DRAFT", message, unnamed);
 }
 
 async function saveArrangement(

@@ -4,6 +4,7 @@ import { Locale } from "../../platform/graphql/locale.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { TranslationMark } from "../corrigenda/corrigendum.enums.js";
 import { Corrigendum } from "../corrigenda/corrigendum.types.js";
+import { joinText } from "../recommendation/paragraphs.rules.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { recommendationById } from "../recommendation/recommendation.loaders.js";
 import { viewerRoleIn } from "../round-table/admission.policy.js";
@@ -19,16 +20,19 @@ const TITLE = {
 const PARAGRAPHS = {
   description: "As `paragraphs`, with the corrigenda and the translations that were checked after the adoption.",
 };
-const MARKS = { description: "What readers of `correctedParagraphs` in this language must know." };
+const CORRECTED = "With the corrigenda, and the translations that were checked after the adoption.";
+const MARKS = { description: "What readers of the corrected words in this language must know." };
 const CORRIGENDA = {
   description: "The corrigenda to the original and the conformed translations, by number. No hash covers them.",
 };
 
 @Resolver(() => Conclusion)
-export class CorrectedConclusionResolver {
+export class ConclusionResolver {
   @shareable
-  @FieldResolver(() => String, TITLE)
-  correctedTitle(
+  @FieldResolver(() => String, {
+    description: `The title in one language, or the original title if there is no checked translation. ${CORRECTED}`,
+  })
+  title(
     @Root() { id }: Conclusion,
     @Arg("locale", () => Locale, LANGUAGE) locale: Locale | null,
     @Ctx() context: Context,
@@ -37,8 +41,22 @@ export class CorrectedConclusionResolver {
   }
 
   @shareable
-  @FieldResolver(() => [ConclusionsParagraph], PARAGRAPHS)
-  correctedParagraphs(
+  @FieldResolver(() => String, {
+    nullable: true,
+    description: `The text in one language; null if there is no checked translation. ${CORRECTED}`,
+  })
+  async text(
+    @Root() { id }: Conclusion,
+    @Arg("locale", () => Locale, LANGUAGE) locale: Locale | null,
+    @Ctx() context: Context,
+  ): Promise<string | null> {
+    const texts = (await correctedParagraphs(context, id, locale)).map(({ text }) => text);
+    return texts.every((text) => text !== null) ? joinText(texts) : null;
+  }
+
+  @shareable
+  @FieldResolver(() => [ConclusionsParagraph], { description: `The paragraphs, in order. ${CORRECTED}` })
+  paragraphs(
     @Root() { id }: Conclusion,
     @Arg("locale", () => Locale, LANGUAGE) locale: Locale | null,
     @Ctx() context: Context,

@@ -10,7 +10,6 @@ import * as conclusionsEvents from "./conclusions.events.js";
 import {
   AgendaItemConclusionsResolver,
   RecommendationConclusionsResolver,
-  ConclusionResolver,
   ConclusionsItemResolver,
   ConclusionsResolver,
   ConferenceConclusionsResolver,
@@ -19,7 +18,7 @@ import { documentOf } from "./conclusions.loaders.js";
 import { ConclusionsMutations } from "./conclusions.mutations.js";
 import { ConclusionsService } from "./conclusions.service.js";
 import { ConclusionsObject } from "./conclusions.types.js";
-import { CorrectedConclusionResolver, CorrectedItemResolver } from "./corrigenda.fields.js";
+import { ConclusionResolver, CorrectedItemResolver } from "./corrigenda.fields.js";
 import { isShownElsewhere } from "./corrigendum-readers.js";
 import { ConclusionsHashesResolver } from "./hashes.fields.js";
 import { ProvisionalConclusionsResolver } from "./provisional.fields.js";
@@ -50,7 +49,6 @@ export const conclusionsModule: DomainModule = {
       new ConclusionsResolver(),
       new ConclusionsHashesResolver(),
       new ConclusionsItemResolver(),
-      new CorrectedConclusionResolver(),
       new CorrectedItemResolver(),
       new ConferenceConclusionsResolver(),
       new ProvisionalConclusionsResolver(),

@@ -7,7 +7,7 @@ import { Country } from "../conference/countries/country.types.js";
 import { isStarter } from "../identity/starter-secrets.js";
 import { viewerOf } from "../identity/viewer.policy.js";
 import { ListedCountry } from "./conference-import.types.js";
-import { MAX_LIST_LENGTH, MAX_LIST_PARTS, readCountryList } from "./read-country-list.rules.js";
+import { MAX_LIST_LENGTH, MAX_LIST_PARTS } from "./read-country-list.rules.js";
 import { readListByRegion } from "./read-list-by-region.rules.js";
 
 /** What a person needs who writes a conference file. */
@@ -32,7 +32,7 @@ export class ConferenceImportResolver {
     @Arg("regionNames", () => [String], {
       nullable: true,
       description:
-        "The names of the regions that you have already, up to 2,000. With this argument, also if it is empty, headings such as “Africa:” and a column of regions are read as regions and are not returned as names.",
+        "The names of the regions that you have already, up to 2,000. Headings such as “Africa:” and a column of regions are read as regions and are not returned as names.",
     })
     regionNames: string[] | null | undefined,
     @Ctx() context: Context,
@@ -42,8 +42,6 @@ export class ConferenceImportResolver {
     if (regionNames && regionNames.length > MAX_LIST_PARTS)
       rejectArgument("regionNames", `send at most ${MAX_LIST_PARTS} names.`);
     const limits = `a list can have ${MAX_LIST_LENGTH} characters and ${MAX_LIST_PARTS} names.`;
-    return (
-      (regionNames ? readListByRegion(text, regionNames) : readCountryList(text)) ?? rejectArgument("text", limits)
-    );
+    return readListByRegion(text, regionNames ?? []) ?? rejectArgument("text", limits);
   }
 }

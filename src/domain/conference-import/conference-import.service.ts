@@ -2,6 +2,7 @@ import type { Transactions } from "../../event-log/transactions.js";
 import { DataRejected } from "../../platform/database/batch-insert.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
+import { accessCodeExpiry } from "../conference/access/access-codes.service.js";
 import { Conference } from "../conference/conference.entity.js";
 import { Series } from "../conference/series.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
@@ -12,7 +13,6 @@ import type { ImportConferenceInput } from "./conference-import.inputs.js";
 import { ConferencePreview } from "./conference-import.types.js";
 import { ConferenceExists, type ConferenceLoader, type IssuedAccess } from "./conference-loader.service.js";
 import { renamedSeries } from "./loading/import-conference.js";
-import { accessCodeExpiry } from "./file/import-warnings.rules.js";
 import { pointerTo } from "../conference/checks/problem.rules.js";
 
 /** The imported conference. `access` is empty if an earlier request with the same idempotency key imported it. */

@@ -22,7 +22,7 @@ export class ListedCountry {
   @Field(() => String, {
     nullable: true,
     description:
-      "The region under whose heading it stands: one of `regionNames`, or else as the list first spells it. Null without a heading, and without `regionNames`.",
+      "The region under whose heading it stands: one of `regionNames`, or else as the list first spells it. Null without a heading.",
   })
   regionName?: string | null;
   @Field(() => String, {

@@ -21,7 +21,8 @@ export class IssueAccessCodeInput {
 
   @Field(() => Date, {
     nullable: true,
-    description: "When the code expires, at most 366 days from now. Defaults to 14 days from now.",
+    description:
+      "When the code expires, at most 366 days from now. By default 14 days after the conference, or from now if it is over.",
   })
   expiresAt?: Date | null;
 }
@@ -40,7 +41,8 @@ export class IssueAccessCodesInput {
 
   @Field(() => Date, {
     nullable: true,
-    description: "When the codes expire, at most 366 days from now. Defaults to 14 days from now.",
+    description:
+      "When the codes expire, at most 366 days from now. By default 14 days after the conference, or from now if it is over.",
   })
   expiresAt?: Date | null;
 
@@ -58,7 +60,8 @@ export class ReissueAccessCodeInput {
 
   @Field(() => Date, {
     nullable: true,
-    description: "When the new code expires, at most 366 days from now. Defaults to 14 days from now.",
+    description:
+      "When the new code expires, at most 366 days from now. By default 14 days after the conference, or from now if it is over.",
   })
   expiresAt?: Date | null;
 }

@@ -1,6 +1,6 @@
 import { Arg, Ctx, FieldResolver, Int, Resolver, Root } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
-import { Locale } from "../../platform/graphql/locale.js";
+import { Locale, textIn } from "../../platform/graphql/locale.js";
 import { rowBy } from "../../platform/graphql/row-loaders.js";
 import { rejectArgument } from "../../platform/graphql/input.js";
 import { shareable } from "../../platform/graphql/sharing.js";
@@ -8,7 +8,7 @@ import { DraftingGroup } from "../drafting/groups/drafting-group.entity.js";
 import { Paragraph } from "../recommendation/paragraphs/paragraph.types.js";
 import { RecommendationVersion } from "../recommendation/versions/recommendation-version.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
-import { recommendationById } from "../recommendation/recommendation.loaders.js";
+import { recommendationById, versionsOf, textsOf } from "../recommendation/recommendation.loaders.js";
 import { isAdopted } from "../recommendation/recommendation.rules.js";
 import { admissionOf, mayPreside, viewerRoleIn } from "../round-table/admission.policy.js";
 import { mayConfirm, officeOf, staffOf } from "../round-table/second-person.js";
@@ -16,7 +16,7 @@ import { CorrigendumState } from "./corrigendum.enums.js";
 import { corrigendaOf, loadCorrigenda } from "./corrigendum.loaders.js";
 import { Corrigendum, OriginCorrigendum } from "./corrigendum.types.js";
 import { loadOriginCorrigenda } from "./origin-corrigenda.js";
-import { loadCorrectedParagraphs, loadCorrectedTitle, takesLateWords } from "./shown-text.loaders.js";
+import { loadChangedText, loadCorrectedParagraphs, loadCorrectedTitle, takesLateWords } from "./shown-text.loaders.js";
 
 const LANGUAGE = { nullable: true, description: "The language; the original language if omitted." } as const;
 
@@ -26,14 +26,36 @@ const groupAt = rowBy(DraftingGroup, "roundTableId");
 export class RecommendationCorrigendaResolver {
   @shareable
   @FieldResolver(() => String, {
-    description: "As `title`, with the corrigenda and what was translated after the adoption.",
+    description:
+      "The title in the given language, or in its original language if there is no translation. It has the corrigenda and the later translations of an adopted text.",
   })
-  correctedTitle(
+  title(
+    @Root() text: Recommendation,
+    @Arg("locale", () => Locale, LANGUAGE) locale: Locale | null,
+    @Ctx() context: Context,
+  ): Promise<string> | string {
+    return isAdopted(text)
+      ? loadCorrectedTitle(context, text, locale)
+      : textIn(locale, text.title, text.titleTranslations);
+  }
+
+  @shareable
+  @FieldResolver(() => String, {
+    description:
+      "The text in the given language, or in its original language if there is no complete translation. It has the corrigenda and the later translations of an adopted text; `currentVersion` keeps the words that were voted on.",
+  })
+  async text(
     @Root() text: Recommendation,
     @Arg("locale", () => Locale, LANGUAGE) locale: Locale | null,
     @Ctx() context: Context,
   ): Promise<string> {
-    return loadCorrectedTitle(context, text, locale);
+    const shown = await loadChangedText(context, text);
+    if (shown) return (locale && shown.textIn(locale)) ?? shown.textIn(shown.version.originalLocale)!;
+    const { id, originalLocale } = (await context.load(versionsOf, text.id)).find(
+      ({ number }) => number === text.currentVersion,
+    )!;
+    const texts = await context.load(textsOf, id);
+    return (texts.find((one) => one.locale === locale) ?? texts.find((one) => one.locale === originalLocale)!).text;
   }
 
   @shareable

@@ -19,7 +19,7 @@ export class CorrigendumChangeInput {
   @Field(() => String, {
     nullable: true,
     description:
-      "The words that the user has seen, with earlier corrigenda. If they read otherwise now, the mutation returns `StaleVersion`.",
+      "The words that the sender has read; those before the first corrigendum if omitted. Others give `StaleVersion`.",
   })
   expectedText?: string | null;
 }

@@ -10,7 +10,7 @@ import { LateTranslation } from "./late-translation.entity.js";
 
 /**
  * A corrigendum stands beside the adopted version and never changes it, because ballots, the conclusions and people who took a hash
- * home rest on those words. So only fields that begin with `corrected` show it, and a proposal and its outcome are two rows that
+ * home rest on those words. So a version and the published document show it only in fields that begin with `corrected`. A proposal and its outcome are two rows that
  * never change, which the audit trail proves like any others.
  *
  * A translation that is filed after the adoption stands beside the version in the same way. `ShownText` puts all of it together.

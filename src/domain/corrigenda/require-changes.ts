@@ -1,7 +1,5 @@
-import { StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { requireDistinct, requireId, requireText } from "../../platform/graphql/input.js";
 import type { Locale } from "../../platform/graphql/locale.js";
-import { refuse } from "../../platform/kernel/refusal.js";
 import { joinText, MAX_TEXT_LENGTH } from "../recommendation/paragraphs.rules.js";
 import {
   MAX_STORED_TEXT_LENGTH,
@@ -10,6 +8,7 @@ import {
   requireParagraphText,
 } from "../recommendation/text-input.js";
 import { refuseInput } from "../refusals.js";
+import { requireSeen } from "../require-seen.js";
 import { type CorrigendumChangeInput, MAX_CHANGES } from "./corrigendum.inputs.js";
 import type { Change } from "./corrigendum.rules.js";
 import type { ShownText } from "./shown-text.js";
@@ -48,7 +47,16 @@ function requireChange(text: ShownText, locale: Locale, given: CorrigendumChange
   if (paragraphId === null && after.includes("\n")) refuseInput("VALUE_INVALID", FIELD, "A title has only one line.");
   // People read the original title where it is not translated.
   const before = text.wordsAt(paragraphId, locale) ?? text.title;
-  if (given.expectedText != null && given.expectedText !== before) refuse(new StaleVersion(text.version.number));
+  const first = text.stored.corrigenda
+    .flatMap((corrigendum) => (corrigendum.locale === locale ? corrigendum.changes : []))
+    .find((change) => change.paragraphId === paragraphId);
+  requireSeen({
+    field: "expectedText",
+    sent: given.expectedText,
+    ifOmitted: first?.before ?? before,
+    current: before,
+    refusal: { version: text.version.number },
+  });
   if (after === before)
     refuseInput("VALUE_INVALID", FIELD, "A change has the words that the text has already. Leave it out.");
   return { paragraphId, before, after };

@@ -1,4 +1,5 @@
 import { languageTag, Locale, type Translations } from "../../platform/graphql/locale.js";
+import { joinText } from "../recommendation/paragraphs.rules.js";
 import { Conformity, type RecommendationVersion } from "../recommendation/versions/recommendation-version.entity.js";
 import { hasSameWords } from "../recommendation/translations/same-words.rules.js";
 import type { Structured } from "../recommendation/structure.rules.js";
@@ -110,6 +111,12 @@ export class ShownText {
     return this.stored.paragraphs.map(({ paragraphId: id, kind, level }) => {
       return { id, kind, level, text: this.wordsAt(id, locale) ?? null };
     });
+  }
+
+  /** Null while a paragraph is missing in this language. */
+  textIn(locale: Locale): string | null {
+    const texts = this.paragraphsIn(locale).map(({ text }) => text);
+    return texts.every((text) => text !== null) ? joinText(texts) : null;
   }
 
   originalAt(place: Place): string {

@@ -1,4 +1,6 @@
 import { Field, ID, InputType, Int } from "type-graphql";
+import { OPENED_WORDING } from "../recommendation/amendments/amendment-guards.js";
+import { OPENED_VERSION } from "../recommendation/versions/version-guards.js";
 
 @InputType({ description: "Input for agreeing an amendment." })
 export class AgreeAmendmentInput {
@@ -7,14 +9,13 @@ export class AgreeAmendmentInput {
 
   @Field(() => String, {
     nullable: true,
-    description: "The `wordingHash` that the chair saw. If the wording has changed since, nothing is agreed.",
+    description: OPENED_WORDING,
   })
   wordingHash?: string | null;
 
   @Field(() => Int, {
     nullable: true,
-    description:
-      "The number of the version of the text that the chair saw. If the text has changed since, the reason of the refusal is NEW_VERSION.",
+    description: OPENED_VERSION,
   })
   expectedVersion?: number | null;
 }

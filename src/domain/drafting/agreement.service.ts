@@ -11,12 +11,15 @@ import { withLockedBallotAsChair } from "../ballot/lock-ballot.js";
 import { annulAlone } from "../ballot/procedure/annulment.service.js";
 import { Annulment } from "../ballot/procedure/procedure.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { openingWordingGuard } from "../recommendation/amendments/amendment-guards.js";
 import { Amendment } from "../recommendation/amendments/amendment.entity.js";
 import { Stance } from "../recommendation/amendments/positions/position.enums.js";
+import { hashIn } from "../recommendation/amendments/positions/positions.rules.js";
 import * as stored from "../recommendation/amendments/positions/stored-positions.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
-import { requireSeenVersion } from "../recommendation/versions/require-seen-version.js";
+import { openingGuard } from "../recommendation/versions/version-guards.js";
 import { refuseState } from "../refusals.js";
+import { requireSeen } from "../require-seen.js";
 import { lockRow, requireChair, requireOpen } from "../round-table/access.js";
 import { AGREEMENT_ROWS } from "./agreement.audit.js";
 import { Agreement } from "./agreement.entity.js";
@@ -36,8 +39,11 @@ export class AgreementService {
       const { row: recommendation, ...access } = await lockRow(tx, viewer, Recommendation, recommendationId, "write");
       requireChair(access.admission, "Agreeing an amendment");
       requireOpen(access.roundTable);
-      const wordingHash = await requireAgreeable(tx, recommendationId, amendmentId, input.wordingHash);
-      requireSeenVersion(recommendation, input.expectedVersion);
+      const { amendment, wordingHash } = await requireAgreeable(tx, recommendationId, amendmentId);
+      requireSeen(
+        await openingWordingGuard(tx, amendment, input.wordingHash),
+        await openingGuard(tx, recommendation, input.expectedVersion, access.admission.participationId),
+      );
       const ballotId = uuidv7();
       await adoptByConsensus(tx, access, recommendation, { ballotId, amendmentId });
       await tx.insert(Agreement, { ballotId, wordingHash });
@@ -66,13 +72,12 @@ export class AgreementService {
   }
 }
 
-/** Returns the hash of the wording that nobody opposes. */
+/** Returns the amendment with the hash of the wording that nobody opposes. */
 async function requireAgreeable(
   tx: Transaction,
   recommendationId: string,
   amendmentId: string,
-  seenHash?: string | null,
-): Promise<string> {
+): Promise<{ amendment: Amendment; wordingHash: string }> {
   const all = await tx.findBy(Amendment, { recommendationId });
   const amendment = all.find(({ id }) => id === amendmentId)!;
   const wordings = await stored.readSharedWordings(tx, amendmentId);
@@ -80,7 +85,7 @@ async function requireAgreeable(
   const opponentIds = positions.flatMap(({ stance, delegationId }) => (stance === Stance.OPPOSE ? delegationId : []));
   const obstacle = obstacleToAgreement(amendment, all, opponentIds);
   if (obstacle) refuseState(obstacle.reason, amendment.state, obstacle.message, obstacle.objects);
-  return stored.requireWording(wordings, amendment, seenHash);
+  return { amendment, wordingHash: hashIn(wordings, amendmentId) };
 }
 
 async function requireUndoable(tx: Transaction, ballot: Ballot): Promise<void> {

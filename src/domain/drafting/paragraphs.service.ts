@@ -1,6 +1,5 @@
 import { createHash } from "node:crypto";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { requireId } from "../../platform/graphql/input.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import type { Viewer } from "../identity/viewer.policy.js";
@@ -12,6 +11,7 @@ import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { isVotable } from "../recommendation/recommendation.rules.js";
 import { readCurrentText } from "../recommendation/versions/text-versions.js";
 import { refuseInput, refuseState } from "../refusals.js";
+import { requireVersion } from "../require-seen.js";
 import { lockRoundTable, lockRow, requireChair, requireOpen } from "../round-table/access.js";
 import { AgendaItem, AgendaItemState } from "../round-table/agenda-items/agenda-item.entity.js";
 import { limitRate } from "../round-table/limit-rate.js";
@@ -66,7 +66,7 @@ export class ParagraphsService {
       requireOpen(roundTable);
       await requireAmendable(tx, text);
       const version = text.currentVersion;
-      if (version !== expectedVersion) refuse(new StaleVersion(version));
+      requireVersion(expectedVersion, version);
       const wording = await requireParagraph(tx, text, key.paragraphId);
       if (isAgreed) await requireNoOpenAmendment(tx, text, key.paragraphId);
       const textHash = createHash("sha256").update(wording).digest("hex");

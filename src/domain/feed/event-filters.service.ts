@@ -3,6 +3,7 @@ import type { LiveEvent } from "../../event-log/live-event.js";
 import type { Attributes, EventFilter } from "../../event-log/subscription.types.js";
 import type { Database } from "../../platform/database/database.js";
 import { readFilterIds } from "../../platform/graphql/filter-ids.js";
+import { SHOWN_KIND, shownKindOf } from "../ballot/motion.events.js";
 import type { CommentAudience } from "../comments/comment.entity.js";
 import { mayReadComment } from "../comments/comment.policy.js";
 import type { ViewerRole } from "../round-table/admission.policy.js";
@@ -38,7 +39,7 @@ const aboutRecommendations = (ids: string): string => `
 
 // $5 to $8 are the lists of the filter; null if one is not given.
 const CONDITION = `
-  ($5::text[] IS NULL OR e.kind = ANY($5)) AND ($8::text[] IS NULL OR e.kind <> ALL($8))
+  ($5::text[] IS NULL OR ${SHOWN_KIND} = ANY($5)) AND ($8::text[] IS NULL OR ${SHOWN_KIND} <> ALL($8))
   AND ($6::uuid[] IS NULL OR ${aboutRecommendations("SELECT unnest($6) AS id")})
   AND ($7::uuid[] IS NULL OR e.body->>'agendaItemId' = ANY($7::text[]) OR e.body->>'previousItemId' = ANY($7::text[])
        OR e.body->>'presentationId' IN (SELECT id::text FROM presentation WHERE agenda_item_id = ANY($7))
@@ -76,6 +77,7 @@ export class EventFilters {
     const agendaItemIds = readFilterIds("agendaItemIds", filterBy?.agendaItemIds);
     if (!kinds && !exceptKinds && !recommendationIds && !agendaItemIds) return undefined;
     const values = [kinds, recommendationIds, agendaItemIds, exceptKinds].map((set) => set && [...set].sort());
+    const isWanted = (kind: string): boolean => (!kinds || kinds.has(kind)) && !exceptKinds?.has(kind);
     const hasSubject = async (event: LiveEvent, attributes: Attributes): Promise<boolean> => {
       const subjects = await this.subjectsOf(
         event.payload,
@@ -88,7 +90,7 @@ export class EventFilters {
       key: JSON.stringify(values),
       condition: { sql: CONDITION, values },
       select: async (events, attributes) => {
-        const ofKind = events.filter(({ kind }) => (!kinds || kinds.has(kind)) && !exceptKinds?.has(kind));
+        const ofKind = events.filter((event) => isWanted(shownKindOf(event)));
         if (!recommendationIds && !agendaItemIds) return ofKind;
         const matches = await Promise.all(ofKind.map((event) => hasSubject(event, attributes)));
         return ofKind.filter((_event, index) => matches[index]);

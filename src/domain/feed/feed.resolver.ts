@@ -9,6 +9,7 @@ import { guard, inherited } from "../../platform/graphql/policy.js";
 import { Ballot } from "../ballot/ballot.entity.js";
 import { VoteEvent } from "../ballot/ballot.events.js";
 import { ballotById } from "../ballot/ballot.loaders.js";
+import { shownKindOf } from "../ballot/motion.events.js";
 import { CommentPostedEvent } from "../comments/comment.events.js";
 import { RequestError } from "../../platform/graphql/errors.js";
 import { signedInOrCohort, viewerRoleIn } from "../round-table/admission.policy.js";
@@ -19,7 +20,6 @@ import { RoundTableEventFilter } from "./event-filter.types.js";
 import { EventFilters } from "./event-filters.service.js";
 import { FeedService } from "./feed.service.js";
 import { withLatestVotes } from "./latest-votes.js";
-import { MotionEvent } from "../ballot/motion.events.js";
 
 @ObjectType({ description: "A new state of a ballot." })
 @guard(inherited)
@@ -64,9 +64,6 @@ async function requireAdmitted(context: Context, roundTableId: string): Promise<
 const FILTER_BY =
   "Which events to send; all if omitted. The numbers in `seq` then have gaps, but `extensions.live.previous` is still the cursor of the last event that you received.";
 
-const MOTIONS_AS_BALLOTS =
-  "Whether to send `MotionEvent.ballotEvent` in place of each `MotionEvent`, for clients that show all ballots alike and read `Ballot.motion`. `filterBy` still selects them as events of motions.";
-
 @ArgsType()
 class RoundTableArgs {
   @Field(() => ID, { description: "The round table." })
@@ -83,9 +80,6 @@ class RoundTableArgs {
 class RoundTableEventsArgs extends RoundTableArgs {
   @Field(() => RoundTableEventFilter, { nullable: true, description: FILTER_BY })
   filterBy?: RoundTableEventFilter | null;
-
-  @Field(() => Boolean, { defaultValue: false, description: MOTIONS_AS_BALLOTS })
-  motionsAsBallots!: boolean;
 
   @Field(() => Boolean, {
     defaultValue: true,
@@ -108,9 +102,6 @@ class ConferenceEventsArgs {
 
   @Field(() => RoundTableEventFilter, { nullable: true, description: FILTER_BY })
   filterBy?: RoundTableEventFilter | null;
-
-  @Field(() => Boolean, { defaultValue: false, description: MOTIONS_AS_BALLOTS })
-  motionsAsBallots!: boolean;
 }
 
 /** Returns a function that subscribes to these values of `RoundTableEventKind`. */
@@ -148,10 +139,10 @@ export class FeedResolver {
   })
   roundTableEvents(
     @Root() event: LiveEvent,
-    @Args(() => RoundTableEventsArgs) args: RoundTableEventsArgs,
+    @Args(() => RoundTableEventsArgs) _args: RoundTableEventsArgs,
     @Ctx() context: Context,
   ): Promise<RoundTableEvent> {
-    return this.resolveEvent(event, context, args.motionsAsBallots);
+    return this.resolveEvent(event, context);
   }
 
   @guard(signedInOrCohort)
@@ -165,7 +156,7 @@ export class FeedResolver {
     @Args(() => RoundTableArgs) _args: RoundTableArgs,
     @Ctx() context: Context,
   ): Promise<RoundTableEvent> {
-    return this.resolveEvent(event, context, true);
+    return this.resolveEvent(event, context);
   }
 
   @guard(signedInOrCohort)
@@ -179,7 +170,7 @@ export class FeedResolver {
     @Args(() => RoundTableArgs) _args: RoundTableArgs,
     @Ctx() context: Context,
   ): Promise<RoundTableEvent> {
-    return this.resolveEvent(event, context, false);
+    return this.resolveEvent(event, context);
   }
 
   @guard(signedInOrCohort)
@@ -196,10 +187,10 @@ export class FeedResolver {
   })
   conferenceEvents(
     @Root() event: LiveEvent,
-    @Args(() => ConferenceEventsArgs) args: ConferenceEventsArgs,
+    @Args(() => ConferenceEventsArgs) _args: ConferenceEventsArgs,
     @Ctx() context: Context,
   ): Promise<RoundTableEvent> {
-    return this.resolveEvent(event, context, args.motionsAsBallots);
+    return this.resolveEvent(event, context);
   }
 
   @guard(signedInOrCohort)
@@ -220,11 +211,11 @@ export class FeedResolver {
     return new BallotTallyUpdate(event);
   }
 
-  private async resolveEvent(event: LiveEvent, context: Context, motionsAsBallots: boolean): Promise<RoundTableEvent> {
+  private async resolveEvent(event: LiveEvent, context: Context): Promise<RoundTableEvent> {
     await requireAdmitted(context, event.topicId);
-    const declaration = this.events.get(event.kind);
-    if (!declaration) throw new Error(`There is no GraphQL type for the event kind ${event.kind}`);
-    const resolved = new declaration.Class(event);
-    return (motionsAsBallots && resolved instanceof MotionEvent ? resolved.ballotEvent() : resolved) as RoundTableEvent;
+    const kind = shownKindOf(event);
+    const declaration = this.events.get(kind);
+    if (!declaration) throw new Error(`There is no GraphQL type for the event kind ${kind}`);
+    return new declaration.Class(kind === event.kind ? event : { ...event, kind }) as RoundTableEvent;
   }
 }

@@ -7,6 +7,7 @@ import { RequestError } from "../../platform/graphql/errors.js";
 import { guard, signedIn } from "../../platform/graphql/policy.js";
 import { isUuid } from "../../platform/kernel/ids.js";
 import { BallotEvent, VoteCastEvent, VoteChangedEvent } from "../ballot/ballot.events.js";
+import { SHOWN_KIND, shownKindOf } from "../ballot/motion.events.js";
 import { AdmittedToBallotEvent, ConsensusObjectedEvent } from "../ballot/procedure/procedure.events.js";
 import { viewerOf } from "../identity/viewer.policy.js";
 import { FeedService, nothingToSubscribeTo } from "./feed.service.js";
@@ -31,13 +32,6 @@ class OwnBallotEventsArgs {
       "A `liveCursor` of the round table or the `cursor` of an event. If omitted, the subscription starts with the next event.",
   })
   after?: string | null;
-
-  @Field(() => Boolean, {
-    defaultValue: false,
-    description:
-      "Whether to add the same events of the ballots on motions. `Ballot.motion` tells them from the others.",
-  })
-  withMotions!: boolean;
 }
 
 @Resolver()
@@ -56,37 +50,25 @@ export class OwnBallotEventsResolver {
     // A slow client may still be receiving events from before it left the delegation. They show the current vote.
     if ((await ownDelegationId(context, event.topicId)) !== event.payload["delegationId"])
       throw new RequestError("REVOKED", "You no longer belong to this delegation. You receive no further events.");
-    return new (CLASSES.get(ballotEventKindOf(event))!)(event) as BallotEvent;
+    return new (CLASSES.get(shownKindOf(event))!)(event) as BallotEvent;
   }
 }
 
-async function subscribe(
-  context: Context,
-  { roundTableId, after, withMotions }: OwnBallotEventsArgs,
-): Promise<LiveSource> {
+async function subscribe(context: Context, { roundTableId, after }: OwnBallotEventsArgs): Promise<LiveSource> {
   const delegationId = isUuid(roundTableId) && (await ownDelegationId(context, roundTableId.toLowerCase()));
   if (!delegationId) throw nothingToSubscribeTo();
   const feed = context.services.get(FeedService);
-  return feed.roundTable(viewerOf(context), roundTableId, after ?? null, filterFor(delegationId, withMotions));
+  return feed.roundTable(viewerOf(context), roundTableId, after ?? null, filterFor(delegationId));
 }
 
-function filterFor(delegationId: string, withMotions: boolean): EventFilter {
-  const kind = withMotions ? "coalesce(e.body->>'ballotEventKind', e.kind)" : "e.kind";
+function filterFor(delegationId: string): EventFilter {
   return {
-    key: `delegation ${delegationId} ${withMotions}`,
+    key: `delegation ${delegationId}`,
     condition: {
-      sql: `${kind} = ANY($5::text[]) AND e.body->>'delegationId' = $6`,
+      sql: `${SHOWN_KIND} = ANY($5::text[]) AND e.body->>'delegationId' = $6`,
       values: [[...CLASSES.keys()], delegationId],
     },
     select: (events) =>
-      events.filter(
-        (event) =>
-          event.payload["delegationId"] === delegationId &&
-          CLASSES.has(withMotions ? ballotEventKindOf(event) : event.kind),
-      ),
+      events.filter((event) => event.payload["delegationId"] === delegationId && CLASSES.has(shownKindOf(event))),
   };
 }
-
-/** The event of a motion names the kind that it has for other ballots. */
-const ballotEventKindOf = ({ kind, payload }: LiveEvent): string =>
-  (payload["ballotEventKind"] as string | undefined) ?? kind;

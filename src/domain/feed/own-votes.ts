@@ -1,16 +1,17 @@
 import type { EntityManager } from "typeorm";
+import { kindOf } from "../../event-log/declared-event.js";
 import type { OwnData } from "../../event-log/live-queries/source.js";
 import { queryPrepared } from "../../platform/database/prepared-statements.js";
 import type { VoteChoice } from "../ballot/ballot.enums.js";
-import { storedKindsOf } from "./event-filter.types.js";
+import { shownKindOf } from "../ballot/motion.events.js";
+import { TurnoutChangedEvent } from "../ballot/secret/secret.events.js";
 import { changeRule } from "./frequent-events.js";
 
 /** The votes of each person's delegation in the undeclared ballots of a round table. Secret papers cause no read. */
 export function ownVotesAt(roundTableId: string): OwnData {
   const changesVotes = changeRule(new Set(["Ballot.votes"]));
-  const ofSecretBallots = storedKindsOf(["TURNOUT_CHANGED", "MOTION_TURNOUT_CHANGED"]);
   return {
-    isChangedBy: (event) => !ofSecretBallots.has(event.kind) && changesVotes(event),
+    isChangedBy: (event) => shownKindOf(event) !== kindOf(TurnoutChangedEvent) && changesVotes(event),
     read: (tx, accountIds) => readOwnVotes(tx, roundTableId, accountIds),
   };
 }

@@ -9,16 +9,9 @@ export class ForwardRecommendationInput {
   @Field(() => ID, {
     nullable: true,
     description:
-      "The agenda item of the plenary for the copy, one of `Recommendation.forwardingTargets`. If omitted, whatever the subject of the text, the server takes the first DECISION item that is not closed or deferred or, if there is none, the first other such item.",
+      "The agenda item of the plenary for the copy, one of `Recommendation.forwardingTargets`. It can be omitted if only one is open, or if one has the title of the text's own item.",
   })
   agendaItemId?: string | null;
-
-  @Field(() => Boolean, {
-    nullable: true,
-    description:
-      "If true, the text is not forwarded while the annulment of a ballot on it is proposed. Send it: afterwards, the annulment cannot be confirmed.",
-  })
-  unlessAnnulmentProposed?: boolean | null;
 }
 
 @InputType({ description: "Input for moving a recommendation to another agenda item." })
@@ -52,7 +45,7 @@ export class MergeRecommendationsInput {
   @Field(() => [Int], {
     nullable: true,
     description:
-      "The number of the version of each recommendation that the user has seen, in the order of `recommendationIds`. If one is no longer current, the mutation returns `StaleVersion`. If omitted, the current versions are merged.",
+      "The number of the version of each recommendation that the sender has read, in the order of `recommendationIds`; all 1 if omitted. Another one gives `StaleVersion`.",
   })
   expectedVersions?: number[] | null;
 
@@ -72,7 +65,7 @@ export class MergeRecommendationsInput {
   @Field(() => [MergeAlternativeInput], {
     nullable: true,
     description:
-      "Other wordings of the paragraphs that are kept. Each distinct one becomes a REPLACE amendment of the chair to the new text, with its translations. If this is sent, even empty, nothing may be left out: each paragraph of the merged texts must be in `paragraphIds`, identical to one of them, or listed here.",
+      "Other wordings of the paragraphs that are kept; none if omitted. Each distinct one, at most 100, becomes a REPLACE amendment of the chair to the new text, with its translations. Nothing may be lost: each paragraph of the merged texts must be in `paragraphIds`, identical to one of them, or listed here.",
   })
   alternatives?: MergeAlternativeInput[] | null;
 

@@ -7,10 +7,10 @@ import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { DraftingGroup } from "../drafting/groups/drafting-group.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
-import { refuseState } from "../refusals.js";
+import { refuseInput, refuseState } from "../refusals.js";
 import { Recommendation, RecommendationState } from "../recommendation/recommendation.entity.js";
 import { changeState } from "../recommendation/change-state.js";
-import { AgendaItem, AgendaItemKind, AgendaItemState } from "../round-table/agenda-items/agenda-item.entity.js";
+import { AgendaItem, AgendaItemState } from "../round-table/agenda-items/agenda-item.entity.js";
 import { findAdmission, isItemOver, requireChair, requireItemNotOver, requireNotOver } from "../round-table/access.js";
 import { findPlenaryId, lockWithPlenary } from "../round-table/lock-with-plenary.js";
 import { RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";
@@ -35,7 +35,6 @@ export class ForwardingService {
   async forward(viewer: Viewer, input: ForwardRecommendationInput): Promise<ForwardResult> {
     const id = requireId(input.recommendationId);
     const itemId = input.agendaItemId == null ? null : requireId(input.agendaItemId);
-    const { unlessAnnulmentProposed } = input;
     return this.transactions.run(viewer, async (tx) => {
       const found = await tx.findOneBy(Recommendation, { id });
       const isAdmitted = found && (await findAdmission(tx, viewer, found.roundTableId));
@@ -59,10 +58,10 @@ export class ForwardingService {
           "This drafting group works for a round table. Use returnFromDraftingGroup.",
         );
       requireAdopted(recommendation);
-      if (unlessAnnulmentProposed) await requireNoAnnulment(tx, [id]);
+      await requireNoAnnulment(tx, [id]);
       const plenary = await tx.findOneByOrFail(RoundTable, { id: plenaryId });
       requireNotOver(plenary);
-      const item = await findAgendaItem(tx, plenaryId, itemId);
+      const item = await findAgendaItem(tx, plenaryId, itemId, recommendation);
       const copyId = uuidv7();
       await forwardText(tx, recommendation, { plenary, item, by: admission.participationId }, copyId);
       return {
@@ -122,21 +121,30 @@ function requireAdopted(recommendation: Recommendation): void {
   );
 }
 
-/** Returns the given agenda item. Without an id, returns the first open DECISION item or else the first open item. */
-async function findAgendaItem(tx: EntityManager, plenaryId: string, itemId: string | null): Promise<AgendaItem> {
+/** Without an id, returns the only open item, or the one that is the same as the item of the text. */
+async function findAgendaItem(
+  tx: EntityManager,
+  plenaryId: string,
+  itemId: string | null,
+  text: Recommendation,
+): Promise<AgendaItem> {
   if (itemId === null) {
     const items = await tx.find(AgendaItem, { where: { roundTableId: plenaryId }, order: { position: "ASC" } });
     const open = items.filter((one) => !isItemOver(one));
-    const found = open.find((one) => one.kind === AgendaItemKind.DECISION) ?? open[0];
-    return (
-      found ??
+    if (open.length === 0)
       refuseState(
         "AGENDA_ITEM_STATE",
         AgendaItemState.CLOSED,
         "Every agenda item of the plenary is closed or deferred.",
         items,
-      )
-    );
+      );
+    const { title, plenaryItemId } = await tx.findOneByOrFail(AgendaItem, { id: text.agendaItemId });
+    const isSame = (one: AgendaItem): boolean =>
+      plenaryItemId ? one.id === plenaryItemId : one.title.toLowerCase() === title.toLowerCase();
+    const fitting = open.length === 1 ? open : open.filter(isSame);
+    if (fitting.length === 1) return fitting[0]!;
+    const message = `The plenary has ${open.length} open items, and not exactly one is “${title}”. Send the agendaItemId of one of Recommendation.forwardingTargets.`;
+    return refuseInput("VALUE_MISSING", "agendaItemId", message, open);
   }
   const item = await tx.findOneBy(AgendaItem, { id: itemId, roundTableId: plenaryId });
   if (!item) return refuse(new NotFound());

@@ -1,7 +1,10 @@
 import type { Transaction } from "../../event-log/transactions.js";
+import { DomainError } from "../../platform/graphql/domain-errors.js";
 import { requireDistinct } from "../../platform/graphql/input.js";
 import type { Locale } from "../../platform/graphql/locale.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
+import { Refusal } from "../../platform/kernel/refusal.js";
+import { AMENDMENT_QUOTAS } from "../quotas.rules.js";
 import { addAmendment } from "../recommendation/amendments/proposing/add-amendment.js";
 import type { RequestedAmendment } from "../recommendation/amendments/proposing/amendment-input.js";
 import { AmendmentText } from "../recommendation/amendments/amendment-text.entity.js";
@@ -25,6 +28,9 @@ import {
   type Source,
 } from "./assemble-text.rules.js";
 import type { MergeAlternativeInput } from "./forwarding.inputs.js";
+
+/** Each becomes an amendment of the chair. */
+const MAX_ALTERNATIVES = AMENDMENT_QUOTAS.amendments.own;
 
 /** Another wording of a paragraph of the new text. */
 export interface Alternative {
@@ -67,6 +73,7 @@ export function requireAlternatives(
     if (!distinct.get(key)?.origins.push(origin)) distinct.set(key, { index, wording, origins: [origin] });
   }
   requireNothingLost(sources, locale, new Set(kept.keys()), new Set(sentIds));
+  if (distinct.size > MAX_ALTERNATIVES) refuseTooMany(`${MAX_ALTERNATIVES} different alternatives`);
   return [...distinct.values()].sort((one, other) => one.index - other.index);
 }
 
@@ -99,6 +106,12 @@ export async function proposeAlternatives(
       proposer,
       submittedById: merged.by,
       refusesDuplicates: false,
+    }).catch((error: unknown) => {
+      const isFull =
+        error instanceof Refusal && (error.reason as DomainError).errorReason === "TOO_MANY_OWN_AMENDMENTS";
+      if (!isFull) throw error;
+      const { characters, phrases } = AMENDMENT_QUOTAS;
+      return refuseTooMany(`${characters.own} characters and ${phrases.own} changed phrases in its alternatives`);
     });
     await copyTranslations(tx, merged, amendment, alternative);
   }
@@ -147,6 +160,11 @@ async function copyTranslations(
       filedById: languageOf(origin, locale)?.filedById ?? by,
     });
   }
+}
+
+function refuseTooMany(limit: string): never {
+  const message = `A merge can have ${limit}. Merge fewer texts, or keep more paragraphs in paragraphIds.`;
+  return refuseInput("VALUE_OUT_OF_RANGE", "alternatives", message);
 }
 
 function refuseUnknown(message: string): never {

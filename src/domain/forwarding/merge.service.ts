@@ -2,10 +2,11 @@ import { type EntityManager, In } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireDistinct, requireId, requireText } from "../../platform/graphql/input.js";
 import { languageTag, type Locale, type Translations } from "../../platform/graphql/locale.js";
-import { NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { requireNoWaitingProposal } from "../recommendation/proposals/end-proposals.js";
 import { refuseInput, refuseState } from "../refusals.js";
 import { paragraphName } from "../recommendation/paragraphs/paragraph-name.rules.js";
 import { isPreambleFirst, joinText, MAX_PARAGRAPHS } from "../recommendation/paragraphs.rules.js";
@@ -13,6 +14,7 @@ import { Recommendation, RecommendationState } from "../recommendation/recommend
 import { isVotable } from "../recommendation/recommendation.rules.js";
 import { requireNotWithGroup } from "../recommendation/require-not-with-group.js";
 import { MAX_STORED_TEXT_LENGTH, MAX_TITLE_LENGTH } from "../recommendation/text-input.js";
+import { requireSeen } from "../require-seen.js";
 import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { lockRow, requireChair, requireItemNotOver, requireNotOver } from "../round-table/access.js";
 import { RoundTableKind } from "../round-table/round-table.entity.js";
@@ -32,9 +34,7 @@ import { LineageRelation } from "./lineage.enums.js";
 import { createText, readSource, type TextFromSources } from "./create-text.js";
 import { proposeAlternatives, requireAlternatives } from "./merge-alternatives.js";
 import { isChairsText } from "../recommendation/chairs-text.js";
-import { lapseProposals } from "../recommendation/proposals/end-proposals.js";
 import { changeState } from "../recommendation/change-state.js";
-import { ProposalLapseCause } from "../recommendation/proposals/proposal.enums.js";
 
 export const MAX_MERGED = 20;
 
@@ -47,7 +47,7 @@ export class MergeService {
     const agendaItemId = requireId(input.agendaItemId);
     const ids = input.recommendationIds.map(requireId);
     const chosen = input.paragraphIds?.map(requireId) ?? null;
-    const alternatives = input.alternatives?.map(({ paragraphId, insteadOfId }) => ({
+    const alternatives = (input.alternatives ?? []).map(({ paragraphId, insteadOfId }) => ({
       paragraphId: requireId(paragraphId),
       insteadOfId: requireId(insteadOfId),
     }));
@@ -63,10 +63,10 @@ export class MergeService {
       requireNotOver(roundTable);
       requireItemNotOver(item);
       const recommendations = await lockRecommendations(tx, roundTable.id, ids);
-      if (input.expectedVersions) requireVersions(recommendations, input.expectedVersions);
+      requireVersions(recommendations, input.expectedVersions);
       await requireMergeable(tx, recommendations);
       // The wording of a drafting group does not come back to a merged text, so it would be lost.
-      if (alternatives) for (const one of recommendations) await requireNotWithGroup(tx, one);
+      for (const one of recommendations) await requireNotWithGroup(tx, one);
       return writeMerge(tx, recommendations, {
         id: uuidv7(),
         roundTable,
@@ -74,7 +74,7 @@ export class MergeService {
         title,
         locale: input.locale ?? null,
         chosen,
-        alternatives: alternatives ?? null,
+        alternatives,
         by: admission.participationId,
       });
     });
@@ -84,7 +84,7 @@ export class MergeService {
 interface Merge extends Pick<TextFromSources, "id" | "roundTable" | "agendaItemId" | "title" | "by"> {
   readonly locale: Locale | null;
   readonly chosen: readonly string[] | null;
-  readonly alternatives: readonly MergeAlternativeInput[] | null;
+  readonly alternatives: readonly MergeAlternativeInput[];
 }
 
 async function writeMerge(
@@ -96,9 +96,9 @@ async function writeMerge(
   const sources: Source[] = [];
   for (const one of recommendations) sources.push(await readSource(tx, one));
   const locale = merge.locale ?? (sources[0]!.locale as Locale);
-  if (merge.alternatives) requireReliable(allParagraphs(sources), locale);
+  requireReliable(allParagraphs(sources), locale);
   const text = textOf(sources, chosen, locale);
-  const alternatives = merge.alternatives ? requireAlternatives(sources, text, locale, merge.alternatives) : [];
+  const alternatives = requireAlternatives(sources, text, locale, merge.alternatives);
   const paragraphIds = await createText(tx, {
     id,
     roundTable,
@@ -116,8 +116,6 @@ async function writeMerge(
   const sourceIds = recommendations.map((one) => one.id);
   await changeState(tx, sourceIds, RecommendationState.MERGED);
   tx.publish(RecommendationsMergedEvent, roundTable.id, { recommendationId: id, sourceIds });
-  for (const recommendationId of sourceIds)
-    await lapseProposals(tx, { recommendationId }, ProposalLapseCause.TEXT_ENDED);
   const recommendation = await tx.findOneByOrFail(Recommendation, { id });
   const { conferenceId } = roundTable;
   await proposeAlternatives(tx, { recommendation, conferenceId, text, paragraphIds, locale, by }, alternatives);
@@ -146,11 +144,14 @@ async function lockRecommendations(
 }
 
 /** Throws `StaleVersion` if somebody has changed one of the texts since the client loaded it. */
-function requireVersions(recommendations: readonly Recommendation[], expected: readonly number[]): void {
-  if (expected.length !== recommendations.length)
-    refuseInput("VALUE_OUT_OF_RANGE", "expectedVersions", "Send the number of one version for each recommendation.");
-  for (const [index, one] of recommendations.entries())
-    if (one.currentVersion !== expected[index]) refuse(new StaleVersion(one.currentVersion), [one]);
+function requireVersions(texts: readonly Recommendation[], sent: readonly number[] | null | undefined): void {
+  const field = "expectedVersions";
+  if (sent && sent.length !== texts.length)
+    refuseInput("VALUE_OUT_OF_RANGE", field, "Send the number of one version for each recommendation.");
+  const changed = texts.find(({ currentVersion }, index) => currentVersion !== (sent?.[index] ?? 1));
+  if (!changed) return;
+  const [ifOmitted, current] = [texts.map(() => 1), texts.map(({ currentVersion }) => currentVersion)];
+  requireSeen({ field, sent, ifOmitted, current, refusal: { version: changed.currentVersion }, objects: [changed] });
 }
 
 async function requireMergeable(tx: EntityManager, recommendations: readonly Recommendation[]): Promise<void> {
@@ -162,6 +163,7 @@ async function requireMergeable(tx: EntityManager, recommendations: readonly Rec
         `${symbol} is ${state}. Only PROPOSED and UNDER_CONSIDERATION recommendations can be merged.`,
         [{ id }],
       );
+  for (const text of recommendations) await requireNoWaitingProposal(tx, text, "RECOMMENDATION_UNSETTLED");
   const [blocked]: { id: string; symbol: string; state: string; amended: boolean }[] = await tx.query(
     `SELECT r.id, r.symbol, r.state, a.recommendation_id IS NOT NULL AS amended FROM recommendation r
      LEFT JOIN LATERAL (SELECT recommendation_id FROM amendment WHERE recommendation_id = r.id AND settled_at IS NULL LIMIT 1) a ON true
@@ -193,7 +195,6 @@ function translationsOf(
 
 function textOf(sources: readonly Source[], chosen: readonly string[] | null, locale: string): AssembledText {
   const paragraphs = chosen ? findChosen(sources, chosen) : allParagraphs(sources);
-  requireReliable(paragraphs, locale);
   const groups = groupIdentical(paragraphs, locale);
   const displaced = findDisplaced(groups);
   if (displaced)

@@ -121,13 +121,7 @@ export abstract class JoinRequestsInput {
 export class RefuseJoinRequestsInput extends JoinRequestsInput {}
 
 @InputType({ description: "Input for undoing the admission of people who asked to join." })
-export class UndoJoinAdmissionsInput extends JoinRequestsInput {
-  @Field(() => Boolean, {
-    nullable: true,
-    description: "Whether the people also leave the attendance, as with `changeCountry`.",
-  })
-  correctsAttendance?: boolean | null;
-}
+export class UndoJoinAdmissionsInput extends JoinRequestsInput {}
 
 @InputType({ description: "Input for admitting people who ask to join." })
 export class AdmitJoinRequestsInput extends JoinRequestsInput {

@@ -4,7 +4,7 @@ import { uuidv7 } from "../../platform/kernel/ids.js";
 import type { AdministrationService } from "../conference-import/administration.service.js";
 import type { ConferenceLoader } from "../conference-import/conference-loader.service.js";
 import type { ConferenceFile } from "../conference-import/file/format.rules.js";
-import { accessCodeExpiry } from "../conference-import/file/import-warnings.rules.js";
+import { accessCodeExpiry } from "../conference/access/access-codes.service.js";
 import type { RuleSet } from "../conference/checks/rule-set-format.rules.js";
 import { GENERIC_RULE_SET, ROUND_TABLE_RULES_CODE } from "../conference/checks/shipped-rule-sets.rules.js";
 import { Conference } from "../conference/conference.entity.js";

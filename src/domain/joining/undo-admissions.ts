@@ -30,7 +30,7 @@ export async function undoAdmissions(change: StructureChange, input: UndoJoinAdm
   // A delegation can go only after the people who came to it later.
   const inOrder = requests.toSorted((one, other) => Number(one.hasAddedDelegation) - Number(other.hasAddedDelegation));
   const admitted = inOrder.filter(({ isAdmitted }) => isAdmitted);
-  if (admitted.length > 0) await undo(change, admitted, Boolean(input.correctsAttendance));
+  if (admitted.length > 0) await undo(change, admitted);
   return tx.find(JoinRequest, {
     where: { id: In(requests.map(({ id }) => id)) },
     order: { askedAt: "ASC", id: "ASC" },
@@ -38,11 +38,7 @@ export async function undoAdmissions(change: StructureChange, input: UndoJoinAdm
 }
 
 /** Somebody who has only got a new device loses the access and the request, and keeps everything else. */
-async function undo(
-  change: StructureChange,
-  requests: readonly JoinRequest[],
-  correctsAttendance: boolean,
-): Promise<void> {
+async function undo(change: StructureChange, requests: readonly JoinRequest[]): Promise<void> {
   const { tx, codes, actor, conference } = change;
   const ids = requests.map(({ participationId }) => participationId!);
   const byId = new Map((await tx.findBy(Participation, { id: In(ids) })).map((person) => [person.id, person]));
@@ -55,7 +51,7 @@ async function undo(
   await endFunctions(change, created);
   const leave = (): Promise<void> => leaveDelegations(change, creating);
   const leaving = { participationId: In(created.map(({ id }) => id)), withdrawnAt: IsNull() };
-  await (correctsAttendance ? correctAttendance(change, await tx.findBy(Delegate, leaving), leave) : leave());
+  await correctAttendance(change, await tx.findBy(Delegate, leaving), leave);
   await revokeAccess(change, people);
   await releaseSecrets(
     tx,

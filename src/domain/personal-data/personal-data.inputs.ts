@@ -51,7 +51,7 @@ export class SetExternalIdInput {
 
   @Field(() => String, {
     nullable: true,
-    description: "The person's id in another system, up to 255 characters. Without a value, the id is removed.",
+    description: "The person's id in another system, up to 255 characters. Null removes it. It must not be omitted.",
   })
   externalId?: string | null;
 }

@@ -31,25 +31,30 @@ export class SetPresentationInput {
   @Field(() => ID, { description: "The agenda item." })
   agendaItemId!: string;
 
-  @Field(() => PresentationForm, { description: "The form of the presentation." })
-  form!: PresentationForm;
+  @Field(() => PresentationForm, {
+    nullable: true,
+    description: "The form. A new presentation needs one; otherwise it stays if omitted.",
+  })
+  form?: PresentationForm | null;
 
   @Field(() => String, {
     nullable: true,
-    description: "What the presentation is about, up to 5,000 characters. If omitted, it has no abstract.",
+    description:
+      "What the presentation is about, up to 5,000 characters. If omitted, it stays; null removes it with its translations.",
   })
   abstract?: string | null;
 
   @Field(() => [TranslatedAbstractInput], {
     nullable: true,
-    description: "Translations of `abstract`, at most one for each language.",
+    description: "All translations of the abstract, at most one for each language. If omitted, they stay.",
   })
   abstractTranslations?: TranslatedAbstractInput[] | null;
 
   @Field(() => [PresentationSpeakerInput], {
-    description: "All speakers in their order, at most 20. The list may be empty.",
+    nullable: true,
+    description: "All speakers in their order, at most 20. The list may be empty. If omitted, they stay.",
   })
-  speakers!: PresentationSpeakerInput[];
+  speakers?: PresentationSpeakerInput[] | null;
 
   @Field(() => Int, {
     description:

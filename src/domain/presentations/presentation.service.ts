@@ -1,5 +1,5 @@
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireDistinct, requireId, requireText } from "../../platform/graphql/input.js";
 import { languageTag, type Translations } from "../../platform/graphql/locale.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
@@ -8,6 +8,7 @@ import { Participation } from "../conference/participation.entity.js";
 import { ErrorReason } from "../error-reason.enums.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseInput } from "../refusals.js";
+import { requireVersion } from "../require-seen.js";
 import { lockRow, requireChair, requireNotOver } from "../round-table/access.js";
 import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { requirePerson } from "../round-table/hall-screens/hall-screen.service.js";
@@ -29,9 +30,8 @@ export class PresentationService {
   /** Sets form, abstract and speakers. Creates the presentation if the agenda item is none yet. */
   async set(viewer: Viewer, input: SetPresentationInput): Promise<Presentation> {
     const agendaItemId = requireId(input.agendaItemId);
-    const { form, expectedVersion } = input;
-    const content = { form, ...requireAbstract(input) };
-    const speakers = requireSpeakers(input.speakers);
+    const { expectedVersion } = input;
+    const speakers = input.speakers && requireSpeakers(input.speakers);
     return this.transactions.run(viewer, async (tx) => {
       const { roundTable, admission } = await lockRow(tx, viewer, AgendaItem, agendaItemId);
       requireChair(admission, "Setting a presentation");
@@ -39,13 +39,16 @@ export class PresentationService {
       const id = current?.id ?? uuidv7();
       requireNotOver(roundTable);
       const version = current?.version ?? 0;
-      if (version !== expectedVersion) refuse(new StaleVersion(version), [{ id }]);
-      await requireParticipants(tx, roundTable, id, speakers);
+      requireVersion(expectedVersion, version, [{ id }]);
+      if (speakers) await requireParticipants(tx, roundTable, id, speakers);
+      const form =
+        input.form ?? current?.form ?? refuseInput("VALUE_MISSING", "form", "A new presentation needs a form.");
+      const content = { form, ...requireAbstract(input, current) };
 
       const row = { ...content, version: version + 1 };
       if (current) await tx.update(Presentation, { id }, row);
       else await tx.insert(Presentation, { ...row, id, agendaItemId, roundTableId: roundTable.id });
-      await replaceSpeakers(tx, id, speakers);
+      if (speakers) await replaceSpeakers(tx, id, speakers);
       publishChange(tx, { id, roundTableId: roundTable.id });
       return tx.findOneByOrFail(Presentation, { id });
     });
@@ -81,10 +84,13 @@ export function publishChange(tx: Transaction, { id, roundTableId }: Pick<Presen
   tx.publish(PresentationChangedEvent, roundTableId, { presentationId: id });
 }
 
-function requireAbstract({
-  abstract,
-  abstractTranslations,
-}: SetPresentationInput): Pick<Presentation, "abstract" | "abstractTranslations"> {
+function requireAbstract(
+  input: SetPresentationInput,
+  current: Presentation | null,
+): Pick<Presentation, "abstract" | "abstractTranslations"> {
+  const { abstract = current?.abstract, abstractTranslations } = input;
+  if (abstract != null && abstractTranslations === undefined && current)
+    return { abstract: requireText("abstract", abstract, 5_000), abstractTranslations: current.abstractTranslations };
   const translations = abstractTranslations ?? [];
   const languages = translations.map(({ locale }) => locale);
   requireDistinct("abstractTranslations", languages, "Send at most one translation for each language.");

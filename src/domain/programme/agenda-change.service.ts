@@ -1,14 +1,15 @@
 import { isDeepStrictEqual } from "node:util";
 import { type EntityManager, In } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireDistinct, requireId, requireText } from "../../platform/graphql/input.js";
-import { requireTranslations } from "../../platform/graphql/translations.js";
+import { keptTranslations } from "../../platform/graphql/translations.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { MOST } from "../conference/structure.rules.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseInput, requireRoom } from "../refusals.js";
+import { requireVersion } from "../require-seen.js";
 import {
   acquireRoundTableLock,
   isOver,
@@ -18,7 +19,7 @@ import {
   requireNotOver,
   type RoundTableAccess,
 } from "../round-table/access.js";
-import { AgendaItem, AgendaItemState } from "../round-table/agenda-items/agenda-item.entity.js";
+import { AgendaItem, AgendaItemKind, AgendaItemState } from "../round-table/agenda-items/agenda-item.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { followSource } from "./followed-titles.js";
 import { lockWithCopies } from "./lock-with-copies.js";
@@ -50,7 +51,7 @@ export class AgendaChangeService {
       const agenda = await lockAgenda(tx, viewer, roundTableId);
       const { agendaVersion } = agenda.roundTable;
       requireNotOver(agenda.roundTable);
-      if (input.expectedVersion !== agendaVersion) refuse(new StaleVersion(agendaVersion));
+      requireVersion(input.expectedVersion, agendaVersion);
       const roundTable = await saveAgenda(tx, agenda, toItems(roundTableId, input.items, agenda.items));
       await renameCopies(tx, agenda);
       return roundTable;
@@ -78,18 +79,7 @@ export class AgendaChangeService {
       const { row: earlier } = await lockRow(tx, viewer, AgendaItem, id, "write");
       const agenda = await lockAgenda(tx, viewer, earlier.roundTableId);
       requireNotOver(agenda.roundTable);
-      const { plannedMinutes = earlier.minutes, sittingId = earlier.sittingId, titleTranslations } = input;
-      const title = input.title ?? earlier.title;
-      const request = {
-        title,
-        titleTranslations,
-        titleLocale: input.titleLocale,
-        kind: input.kind ?? earlier.kind,
-        plannedMinutes,
-        sittingId,
-      };
-      const item = toItem(earlier.roundTableId, request, earlier);
-      if (titleTranslations == null) item.titleTranslations = earlier.titleTranslations;
+      const item = toItem(earlier.roundTableId, input, earlier);
       const others = agenda.items.filter((one) => one.id !== id);
       await saveAgenda(tx, agenda, withItemAt(others, item, input.position ?? earlier.position));
       await renameCopies(tx, agenda);
@@ -231,22 +221,19 @@ function toItems(
   });
 }
 
-type ItemValues = Pick<AgendaItemInput, "title" | "kind" | "plannedMinutes" | "sittingId"> & {
-  readonly titleTranslations?: AgendaItemInput["titleTranslations"] | undefined;
-  readonly titleLocale?: AgendaItemInput["titleLocale"] | undefined;
-};
-
-function toItem(roundTableId: string, request: ItemValues, earlier: AgendaItem | null): AgendaItem {
-  const { plannedMinutes: minutes = null, sittingId } = request;
+/** A field that the request leaves out keeps its value, and null removes it. */
+function toItem(roundTableId: string, request: Omit<AgendaItemInput, "id">, earlier: AgendaItem | null): AgendaItem {
+  const { plannedMinutes: minutes = earlier?.minutes ?? null, sittingId = earlier?.sittingId } = request;
+  const title = request.title ?? earlier?.title ?? refuseInput("VALUE_MISSING", "title", "A new item needs a title.");
   if (minutes !== null && (minutes < 1 || minutes > 1440))
     refuseInput("VALUE_OUT_OF_RANGE", "plannedMinutes", "Send 1 to 1440 minutes.");
   return Object.assign(new AgendaItem(), {
     id: earlier?.id ?? uuidv7(),
     roundTableId,
-    title: requireText("title", request.title, 300),
-    titleTranslations: requireTranslations("titleTranslations", request.titleTranslations, 300),
+    title: requireText("title", title, 300),
+    titleTranslations: keptTranslations(request.titleTranslations, earlier),
     titleLocale: request.titleLocale ?? earlier?.titleLocale ?? null,
-    kind: request.kind,
+    kind: request.kind ?? earlier?.kind ?? AgendaItemKind.DECISION,
     state: earlier?.state ?? AgendaItemState.PENDING,
     minutes,
     sittingId: sittingId == null ? null : requireId(sittingId),

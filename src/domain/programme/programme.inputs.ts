@@ -12,7 +12,11 @@ export const MAXIMUM_TABLES = 200;
 
 @InputType({ description: "A sitting with all its values. A value that is omitted is removed." })
 export class SittingInput {
-  @Field(() => ID, { nullable: true, description: "The sitting that is changed. Omit it to add a sitting." })
+  @Field(() => ID, {
+    nullable: true,
+    description:
+      "The sitting that is changed; omitted fields keep their values, and null removes one. Omit it to add a sitting.",
+  })
   id?: string | null;
 
   @Field(() => ID, {
@@ -22,10 +26,10 @@ export class SittingInput {
   roundTableId?: string | null;
 
   @Field(() => SittingKind, {
-    defaultValue: SittingKind.MEETING,
-    description: "What happens. A round table has only meetings.",
+    nullable: true,
+    description: "What happens; MEETING for a new sitting. A round table has only meetings.",
   })
-  kind!: SittingKind;
+  kind?: SittingKind | null;
 
   @Field(() => String, {
     nullable: true,
@@ -45,17 +49,17 @@ export class SittingInput {
   @Field(() => Date, { nullable: true, description: "The planned end. It must be later than the start." })
   endsAt?: Date | null;
 
-  @Field(() => [Locale], { defaultValue: [], description: "The languages into which the sitting is interpreted." })
-  interpretation!: Locale[];
+  @Field(() => [Locale], { nullable: true, description: "The languages into which the sitting is interpreted." })
+  interpretation?: Locale[] | null;
 
-  @Field(() => Boolean, { defaultValue: false, description: "Whether the sitting is cancelled." })
-  isCancelled!: boolean;
+  @Field(() => Boolean, { nullable: true, description: "Whether the sitting is cancelled." })
+  isCancelled?: boolean | null;
 
   @Field(() => Int, {
-    defaultValue: 0,
+    nullable: true,
     description: `The number of tables for bilateral meetings, up to ${MAXIMUM_TABLES}. Only for a sitting without a round table. Meetings that are not possible any more lose their time.`,
   })
-  bilateralTables!: number;
+  bilateralTables?: number | null;
 }
 
 @InputType({ description: "Input for changing the programme of a conference." })
@@ -95,11 +99,15 @@ const TITLE_LOCALE = {
 
 @InputType({ description: "An agenda item with all its values. A value that is omitted is removed." })
 export class AgendaItemInput {
-  @Field(() => ID, { nullable: true, description: "The item that is changed. Omit it to add an item." })
+  @Field(() => ID, {
+    nullable: true,
+    description:
+      "The item that is changed; omitted fields keep their values, and null removes one. Omit it to add an item.",
+  })
   id?: string | null;
 
-  @Field(() => String, { description: "The title, up to 300 characters." })
-  title!: string;
+  @Field(() => String, { nullable: true, description: "The title, up to 300 characters. A new item needs one." })
+  title?: string | null;
 
   @Field(() => [TranslationInput], { nullable: true, description: "The title in other languages." })
   titleTranslations?: TranslationInput[] | null;
@@ -107,8 +115,8 @@ export class AgendaItemInput {
   @Field(() => Locale, TITLE_LOCALE)
   titleLocale?: Locale | null;
 
-  @Field(() => AgendaItemKind, { description: "The purpose of the item." })
-  kind!: AgendaItemKind;
+  @Field(() => AgendaItemKind, { nullable: true, description: "The purpose of the item; DECISION for a new one." })
+  kind?: AgendaItemKind | null;
 
   @Field(() => Int, { nullable: true, description: "The planned duration in minutes, from 1 to 1440." })
   plannedMinutes?: number | null;

@@ -1,8 +1,8 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { InvalidInput, NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
+import { InvalidInput, NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireDistinct, requireId, requireText } from "../../platform/graphql/input.js";
-import { requireTranslations } from "../../platform/graphql/translations.js";
+import { keptTranslations } from "../../platform/graphql/translations.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Conference, ConferenceState } from "../conference/conference.entity.js";
@@ -11,6 +11,7 @@ import { ErrorReason } from "../error-reason.enums.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { notifyAboutSittings } from "../notices/notify.js";
 import { refuseInput, refuseState } from "../refusals.js";
+import { requireVersion } from "../require-seen.js";
 import { RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";
 import { clashesIn } from "./clashes.js";
 import { canBeAccepted, type Clash } from "./clashes.rules.js";
@@ -57,7 +58,7 @@ async function changeProgramme(
   const conference = await lockConference(tx, viewer, input.conferenceId, "Changing the programme");
   requireNotClosed(conference);
   const { id: conferenceId, programmeVersion } = conference;
-  if (input.expectedVersion !== programmeVersion) refuse(new StaleVersion(programmeVersion));
+  requireVersion(input.expectedVersion, programmeVersion);
   const before = new Map((await tx.findBy(Sitting, { conferenceId })).map((sitting) => [sitting.id, sitting]));
   const sittings = await readRequests(tx, conferenceId, before, input.sittings);
   await tx.upsert(Sitting, sittings, ["id"]);
@@ -173,34 +174,35 @@ async function readRequests(
   });
 }
 
+/** A field that the request leaves out keeps its value, and null removes it. */
 function toSitting(conferenceId: string, request: SittingInput, earlier: Sitting | null): Sitting {
-  const roundTableId = request.roundTableId == null ? null : requireId(request.roundTableId);
-  if (earlier && earlier.roundTableId !== roundTableId)
+  const { roundTableId = earlier?.roundTableId, title = earlier?.title, room = earlier?.room } = request;
+  const { startsAt = earlier?.startsAt, endsAt = earlier?.endsAt, interpretation = earlier?.interpretation } = request;
+  const sitting = Object.assign(new Sitting(), {
+    id: earlier?.id ?? uuidv7(),
+    conferenceId,
+    roundTableId: roundTableId == null ? null : requireId(roundTableId),
+    kind: request.kind ?? earlier?.kind ?? SittingKind.MEETING,
+    title: title == null ? null : requireText("title", title, 300),
+    titleTranslations: keptTranslations(request.titleTranslations, title == null ? null : earlier),
+    room: room == null ? null : requireText("room", room, 100),
+    startsAt: startsAt ?? null,
+    endsAt: endsAt ?? null,
+    interpretation: [...new Set(interpretation)],
+    isCancelled: request.isCancelled ?? earlier?.isCancelled ?? false,
+    bilateralTables: request.bilateralTables ?? earlier?.bilateralTables ?? 0,
+    changes: earlier ? earlier.changes + 1 : 0,
+  } satisfies Sitting);
+  if (earlier && earlier.roundTableId !== sitting.roundTableId)
     refuse(
       invalid("VALUES_CONFLICT", "roundTableId", "A sitting stays with its round table. Cancel it and add another."),
     );
-  requireConsistent(request);
-  const text = (field: "title" | "room", maximum: number): string | null =>
-    request[field] == null ? null : requireText(field, request[field], maximum);
-  return Object.assign(new Sitting(), {
-    id: earlier?.id ?? uuidv7(),
-    conferenceId,
-    roundTableId,
-    kind: request.kind,
-    title: text("title", 300),
-    titleTranslations: requireTranslations("titleTranslations", request.titleTranslations, 300),
-    room: text("room", 100),
-    startsAt: request.startsAt ?? null,
-    endsAt: request.endsAt ?? null,
-    interpretation: [...new Set(request.interpretation)],
-    isCancelled: request.isCancelled,
-    bilateralTables: request.bilateralTables,
-    changes: earlier ? earlier.changes + 1 : 0,
-  } satisfies Sitting);
+  requireConsistent(sitting);
+  return sitting;
 }
 
 /** Throws `InvalidInput` if values of a sitting exclude each other. */
-function requireConsistent({ roundTableId, kind, title, startsAt, endsAt, bilateralTables }: SittingInput): void {
+function requireConsistent({ roundTableId, kind, title, startsAt, endsAt, bilateralTables }: Sitting): void {
   for (const [field, time] of Object.entries({ startsAt, endsAt }))
     if (time && !(time.getTime() > 0 && time.getUTCFullYear() < 10_000))
       refuse(invalid("VALUE_INVALID", field, `${field} is not a valid time.`));

@@ -1,3 +1,4 @@
+import { Context } from "../../platform/graphql/context.js";
 import { reachable } from "../../platform/graphql/node.js";
 import type { DomainModule } from "../domain-module.js";
 import { isAdmitted } from "../round-table/admission.policy.js";
@@ -35,9 +36,10 @@ import {
   VersionParagraphsResolver,
 } from "./paragraphs/paragraph.fields.js";
 import { shownProposalById } from "./proposals/proposal.loaders.js";
-import { ProposalService, readNewText } from "./proposal.service.js";
+import { ProposalService, type SubmittedText } from "./proposal.service.js";
 import { ReadingResolver } from "./reading/reading.fields.js";
 import { ConferenceRecommendationsResolver } from "./recommendation-list.fields.js";
+import { requireParagraphs } from "./text-input.js";
 import { RecommendationText, RecommendationVersion } from "./versions/recommendation-version.entity.js";
 import { Recommendation } from "./recommendation.entity.js";
 import {
@@ -46,7 +48,7 @@ import {
   RecommendationVersionResolver,
   RoundTableRecommendationsResolver,
 } from "./recommendation.fields.js";
-import { shownRecommendationById, versionById } from "./recommendation.loaders.js";
+import { shownRecommendationById, versionById, versionsOf } from "./recommendation.loaders.js";
 import { RecommendationMutations } from "./recommendation.mutations.js";
 import { mayReadTextOf } from "./recommendation.policy.js";
 import { RecommendationService } from "./recommendation.service.js";
@@ -127,8 +129,8 @@ export const recommendationModule: DomainModule = {
     recommendation_version: reachable(versionById, mayReadTextOf),
   },
   resultFields: {
-    "DraftRecommendationSuccess.notes": (_, input: NewRecommendationInput) => readNewText(input).notes,
-    "ProposeRecommendationSuccess.notes": (_, input: NewRecommendationInput) => readNewText(input).notes,
+    "DraftRecommendationSuccess.notes": notesOnNewText,
+    "ProposeRecommendationSuccess.notes": notesOnNewText,
     "ReviseRecommendationSuccess.notes": () => [],
   },
   create: ({ transactions, textQuota }) => ({
@@ -176,3 +178,12 @@ export const recommendationModule: DomainModule = {
     ],
   }),
 };
+
+async function notesOnNewText(
+  context: Context,
+  input: NewRecommendationInput,
+  { recommendation }: { recommendation: Recommendation },
+): Promise<SubmittedText["notes"]> {
+  const [version] = await context.load(versionsOf, recommendation.id);
+  return requireParagraphs(input, { locale: version!.originalLocale }).notes;
+}

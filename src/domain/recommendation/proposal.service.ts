@@ -1,7 +1,6 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireId, requireText } from "../../platform/graphql/input.js";
-import { Locale } from "../../platform/graphql/locale.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { Ballot } from "../ballot/ballot.entity.js";
 import { Conference } from "../conference/conference.entity.js";
@@ -9,12 +8,15 @@ import { RuleSet } from "../conference/rule-sets/rule-set.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { RATES } from "../quotas.rules.js";
 import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
+import { requireSeen } from "../require-seen.js";
 import { requireActingDelegation } from "../round-table/acting-delegation.js";
 import { type Admission, maySpeakForDelegation, viewerRoleOf } from "../round-table/admission.policy.js";
 import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { lockRow, requireItemNotOver, requireOpen, type RoundTableAccess } from "../round-table/access.js";
 import { limitRate } from "../round-table/limit-rate.js";
+import { requireLocale } from "../round-table/require-locale.js";
 import { isChairsText, requireProposer, requireStaffWriter } from "./chairs-text.js";
+import { ProposeDraftInput, TakeUpRecommendationInput } from "./recommendation.inputs.js";
 import { insertText, type NewText } from "./versions/insert-text.js";
 import { Recommendation, RecommendationState } from "./recommendation.entity.js";
 import { RecommendationProposedEvent, RecommendationTakenUpEvent } from "./recommendation.events.js";
@@ -23,6 +25,7 @@ import type { Note } from "./reading/read-text.rules.js";
 import { addSponsor, requireSponsors } from "./sponsorship.service.js";
 import { MAX_TITLE_LENGTH, requireParagraphs } from "./text-input.js";
 import { changeState } from "./change-state.js";
+import { openingGuard } from "./versions/version-guards.js";
 
 /** A new or revised recommendation, and what its author should check in the reading of its text. */
 export interface SubmittedText {
@@ -48,7 +51,10 @@ export class ProposalService {
   }
 
   /** Proposes a draft of the viewer's delegation, also one that was imported with the conference file. */
-  async proposeDraft(viewer: Viewer, recommendationId: string): Promise<Recommendation> {
+  async proposeDraft(
+    viewer: Viewer,
+    { recommendationId, expectedVersion }: ProposeDraftInput,
+  ): Promise<Recommendation> {
     return this.withLockedText(viewer, recommendationId, async (tx, { roundTable, admission }, recommendation) => {
       const { id, state } = recommendation;
       await requireProposer(tx, admission, recommendation, "Only the delegation that wrote the draft may propose it.");
@@ -63,6 +69,7 @@ export class ProposalService {
       const conference = await tx.findOneByOrFail(Conference, { id: roundTable.conferenceId });
       const { rules } = await tx.findOneByOrFail(RuleSet, { id: conference.ruleSetId });
       await requireSponsors(tx, recommendation, rules.texts.minimumSponsors);
+      requireSeen(await openingGuard(tx, recommendation, expectedVersion, admission.participationId));
       const proposedAt = () => "clock_timestamp()";
       await changeState(tx, [id], RecommendationState.PROPOSED, { proposedAt });
       tx.publish(RecommendationProposedEvent, roundTable.id, { recommendationId: id });
@@ -70,7 +77,10 @@ export class ProposalService {
   }
 
   /** Proposes a withdrawn recommendation again, for the viewer's delegation. It keeps its versions and its symbol. */
-  async takeUp(viewer: Viewer, recommendationId: string): Promise<Recommendation> {
+  async takeUp(
+    viewer: Viewer,
+    { recommendationId, expectedVersion }: TakeUpRecommendationInput,
+  ): Promise<Recommendation> {
     return this.withLockedText(viewer, recommendationId, async (tx, { roundTable, admission }, recommendation) => {
       const { id, state } = recommendation;
       if (state !== RecommendationState.WITHDRAWN)
@@ -81,6 +91,7 @@ export class ProposalService {
         );
       requireOpen(roundTable);
       await requireItemOpen(tx, recommendation.agendaItemId);
+      requireSeen(await openingGuard(tx, recommendation, expectedVersion, admission.participationId));
       await limitRate(tx, admission, "drafting", RATES.drafting);
       // The new proposer may not revise what the round table has voted on.
       const wasVotedOn = await tx.existsBy(Ballot, { recommendationId: id });
@@ -100,14 +111,14 @@ export class ProposalService {
   ): Promise<SubmittedText> {
     const agendaItemId = requireId(input.agendaItemId);
     const title = requireText("title", input.title, MAX_TITLE_LENGTH);
-    const locale = input.locale ?? Locale.EN;
     const topicId = input.topicId == null ? null : requireId(input.topicId);
     const onBehalfOfId = input.onBehalfOfId == null ? null : requireId(input.onBehalfOfId);
     const isForChair = input.isChairsText === true;
     return this.transactions.run(viewer, async (tx) => {
       const { row: item, ...access } = await lockRow(tx, viewer, AgendaItem, agendaItemId, "write");
       // Checked only after locking: a viewer who is not admitted must always get `NotFound`.
-      const { paragraphs, notes } = readNewText(input);
+      const locale = await requireLocale(tx, item.roundTableId, input.locale, wordsOfText(input));
+      const { paragraphs, notes } = requireParagraphs(input, { locale });
       const author = await requireAuthor(tx, access.admission, isForChair, onBehalfOfId);
       const text = { ...author, id: uuidv7(), item, state, topicId, title, locale, paragraphs };
       return { recommendation: await insertText(tx, access, this.textQuota, text), notes };
@@ -131,9 +142,11 @@ export class ProposalService {
   }
 }
 
-export function readNewText(input: NewRecommendationInput): ReturnType<typeof requireParagraphs> {
-  return requireParagraphs(input, { locale: input.locale ?? Locale.EN });
-}
+export const wordsOfText = ({ title, text, paragraphs }: NewRecommendationInput): (string | null | undefined)[] => [
+  title,
+  text,
+  ...(paragraphs ?? []).map((paragraph) => paragraph.text),
+];
 
 /** Returns whose a new text is, if the viewer may write for them. */
 async function requireAuthor(

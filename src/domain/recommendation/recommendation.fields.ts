@@ -1,7 +1,7 @@
 import type { GraphQLResolveInfo } from "graphql";
 import { Arg, Ctx, Field, FieldResolver, ID, Info, ObjectType, Query, Resolver, Root } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
-import { Locale, textIn } from "../../platform/graphql/locale.js";
+import { Locale } from "../../platform/graphql/locale.js";
 import { guard, inherited, signedIn } from "../../platform/graphql/policy.js";
 import { isUuid } from "../../platform/kernel/ids.js";
 import { shareableFor } from "../../platform/graphql/read-plan.js";
@@ -64,35 +64,6 @@ export class RecommendationResolver {
   ): Promise<Recommendation | null> {
     const found = isUuid(id) ? await context.load(shownRecommendationById, id.toLowerCase()) : null;
     return found && (await viewerRoleIn(context, found.roundTableId)) ? found : null;
-  }
-
-  @shareable
-  @FieldResolver(() => String, {
-    description:
-      "The title of the current version in the given language, or in its original language if there is no translation.",
-  })
-  title(
-    @Root() recommendation: Recommendation,
-    @Arg("locale", () => Locale, { nullable: true, description: "The language; the original language if omitted." })
-    locale: Locale | null,
-  ): string {
-    return textIn(locale, recommendation.title, recommendation.titleTranslations);
-  }
-
-  @shareable
-  @FieldResolver(() => String, {
-    description:
-      "The text of the current version in the given language, or in its original language if there is no complete translation. Like `title`, it is without corrigenda; `currentVersion.correctedParagraphs` has them.",
-  })
-  async text(
-    @Root() recommendation: Recommendation,
-    @Arg("locale", () => Locale, { nullable: true, description: "The language; the original language if omitted." })
-    locale: Locale | null,
-    @Ctx() context: Context,
-  ): Promise<string> {
-    const { id, originalLocale } = await this.currentVersion(recommendation, context);
-    const texts = await context.load(textsOf, id);
-    return (texts.find((text) => text.locale === locale) ?? texts.find((text) => text.locale === originalLocale)!).text;
   }
 
   @shareable

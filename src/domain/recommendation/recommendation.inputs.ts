@@ -1,5 +1,6 @@
-import { Field, ID, InputType } from "type-graphql";
+import { Field, ID, InputType, Int } from "type-graphql";
 import { NewRecommendationInput } from "./text.inputs.js";
+import { OPENED_VERSION } from "./versions/version-guards.js";
 
 @InputType({ description: "Input for withdrawing a recommendation." })
 export class WithdrawRecommendationInput {
@@ -14,18 +15,30 @@ export class DraftRecommendationInput extends NewRecommendationInput {}
 export class ProposeDraftInput {
   @Field(() => ID, { description: "The draft." })
   recommendationId!: string;
+
+  @Field(() => Int, { nullable: true, description: OPENED_VERSION })
+  expectedVersion?: number | null;
 }
 
 @InputType({ description: "Input for proposing a withdrawn recommendation again." })
 export class TakeUpRecommendationInput {
   @Field(() => ID, { description: "The recommendation." })
   recommendationId!: string;
+
+  @Field(() => Int, { nullable: true, description: OPENED_VERSION })
+  expectedVersion?: number | null;
 }
 
 @InputType({ description: "Input for sponsoring a recommendation." })
 export class SponsorRecommendationInput {
   @Field(() => ID, { description: "The recommendation." })
   recommendationId!: string;
+
+  @Field(() => Int, {
+    nullable: true,
+    description: "The number of the version that the delegation has read; 1 if omitted. Another one gives NEW_VERSION.",
+  })
+  expectedVersion?: number | null;
 
   @Field(() => ID, {
     nullable: true,

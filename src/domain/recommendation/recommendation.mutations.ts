@@ -141,8 +141,8 @@ export class RecommendationMutations {
     ProposeDraft,
     "Proposes a draft to the open round table. The draft needs enough sponsors. Only the delegation that wrote it may do this, or staff for a chair's text, which needs no sponsors.",
   )
-  async proposeDraft(@input(ProposeDraftInput) { recommendationId }: ProposeDraftInput, @currentViewer viewer: Viewer) {
-    return ProposeDraft.success({ recommendation: await this.proposals.proposeDraft(viewer, recommendationId) });
+  async proposeDraft(@input(ProposeDraftInput) input: ProposeDraftInput, @currentViewer viewer: Viewer) {
+    return ProposeDraft.success({ recommendation: await this.proposals.proposeDraft(viewer, input) });
   }
 
   @mutation(
@@ -150,10 +150,10 @@ export class RecommendationMutations {
     "Proposes a withdrawn recommendation again. The viewer's delegation becomes its proposer. Only delegations seated at the round table may do this. Staff can propose a chair's text again, which stays one.",
   )
   async takeUpRecommendation(
-    @input(TakeUpRecommendationInput) { recommendationId }: TakeUpRecommendationInput,
+    @input(TakeUpRecommendationInput) input: TakeUpRecommendationInput,
     @currentViewer viewer: Viewer,
   ) {
-    return TakeUpRecommendation.success({ recommendation: await this.proposals.takeUp(viewer, recommendationId) });
+    return TakeUpRecommendation.success({ recommendation: await this.proposals.takeUp(viewer, input) });
   }
 
   @mutation(

@@ -7,6 +7,7 @@ import { refuse } from "../../platform/kernel/refusal.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { RATES } from "../quotas.rules.js";
 import { refuseState, refuseViewer } from "../refusals.js";
+import { requireSeen } from "../require-seen.js";
 import { type Admission } from "../round-table/admission.policy.js";
 import { lockRow, requireNotOver } from "../round-table/access.js";
 import { type ActingDelegation, requireActingDelegation } from "../round-table/acting-delegation.js";
@@ -28,6 +29,7 @@ import { RecommendationSponsoredEvent, SponsorshipWithdrawnEvent } from "./recom
 import type { SponsorRecommendationInput, WithdrawSponsorshipInput } from "./recommendation.inputs.js";
 import { isVotable } from "./recommendation.rules.js";
 import { Sponsorship } from "./sponsorship.entity.js";
+import { versionGuard } from "./versions/version-guards.js";
 
 /** Adds and removes sponsors of a recommendation. The delegation that proposed it is one of them. */
 export class SponsorshipService {
@@ -41,6 +43,7 @@ export class SponsorshipService {
       if (isSponsor && (isByStaff || !(await findEntry(tx, key)))) return;
       if (await isChairsText(tx, recommendation))
         refuseState("CHAIRS_TEXT", recommendation, "A chair's text needs no sponsors, and takes none.");
+      requireSeen(versionGuard(recommendation, input.expectedVersion));
       if (isByStaff) {
         await requireNeverLeft(tx, recommendation, delegationId);
         await addEntry(tx, admission, SpokenEntryKind.SPONSORSHIP, key);
@@ -81,7 +84,7 @@ export class SponsorshipService {
   /** Runs `work` with the recommendation locked, if the viewer may act for a delegation seated at the round table. */
   private async asDelegation(
     viewer: Viewer,
-    { recommendationId, onBehalfOfId }: SponsorRecommendationInput,
+    { recommendationId, onBehalfOfId }: WithdrawSponsorshipInput,
     work: (
       tx: Transaction,
       recommendation: Recommendation,

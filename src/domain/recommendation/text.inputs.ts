@@ -1,5 +1,6 @@
 import { Field, ID, InputType, Int } from "type-graphql";
 import { Locale } from "../../platform/graphql/locale.js";
+import { OMITTED_LOCALE } from "../round-table/require-locale.js";
 import { ParagraphKind, ParagraphLevel } from "./paragraphs/paragraph.enums.js";
 import { ReadingCorrectionInput } from "./reading/reading.types.js";
 import { ConflictResolutionInput } from "./concurrent-edit.errors.js";
@@ -53,7 +54,7 @@ export abstract class NewRecommendationInput {
   })
   paragraphs?: ParagraphInput[] | null;
 
-  @Field(() => Locale, { nullable: true, description: "The language of title and text; EN if omitted." })
+  @Field(() => Locale, { nullable: true, description: `The language of title and text. ${OMITTED_LOCALE}` })
   locale?: Locale | null;
 
   @Field(() => ID, { nullable: true, description: "The topic of ideas at this round table from which the text comes." })

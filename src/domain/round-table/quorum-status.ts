@@ -1,7 +1,7 @@
 import type { EntityManager } from "typeorm";
 import { forEachKey, queryPrepared } from "../../platform/database/prepared-statements.js";
 import { type Attendance, countQuorum, type Quorum, type QuorumCount } from "../conference/rule-sets/quorum.rules.js";
-import { ACCREDITED_DELEGATION } from "../conference/delegations/delegation.policy.js";
+import { ACCREDITED_DELEGATION, ENTITLED_DELEGATION } from "../conference/delegations/delegation.policy.js";
 
 /** SQL condition: a delegate is checked in at seat `s`, because that delegate's newest record has an odd number. */
 export const PRESENT_SEAT = `EXISTS (
@@ -32,14 +32,23 @@ export interface QuorumStatus {
   readonly quorum: QuorumCount;
 }
 
-type Row = { id: string; quorum: Quorum; members: number; present: number; accredited: number; both: number };
+type Row = {
+  id: string;
+  quorum: Quorum;
+  members: number;
+  present: number;
+  accredited: number;
+  both: number;
+  entitled: number;
+};
 
 const QUORUM_STATUSES = forEachKey(
   ["id"],
   `
   SELECT t.id, r.rules->'quorum' AS quorum, count(d.id)::int AS members, count(d.id) FILTER (WHERE p.present)::int AS present,
          count(d.id) FILTER (WHERE ${ACCREDITED_DELEGATION})::int AS accredited,
-         count(d.id) FILTER (WHERE ${ACCREDITED_DELEGATION} AND p.present)::int AS both
+         count(d.id) FILTER (WHERE ${ACCREDITED_DELEGATION} AND p.present)::int AS both,
+         count(d.id) FILTER (WHERE ${ENTITLED_DELEGATION} AND p.present)::int AS entitled
   FROM round_table t
   JOIN conference c ON c.id = t.conference_id
   JOIN rule_set r ON r.id = c.rule_set_id
@@ -56,8 +65,8 @@ export async function quorumStatusesOf(
 ): Promise<Map<string, QuorumStatus>> {
   const rows = await queryPrepared<Row>(tx, "quorum_statuses", QUORUM_STATUSES, [roundTableIds]);
   return new Map(
-    rows.map(({ id, quorum, members, present, accredited, both }) => {
-      const attendance = { members, present, accredited, accreditedPresent: both };
+    rows.map(({ id, quorum, members, present, accredited, both, entitled }) => {
+      const attendance = { members, present, accredited, accreditedPresent: both, entitledPresent: entitled };
       return [id, { attendance, quorum: countQuorum(quorum, attendance) }];
     }),
   );
@@ -73,14 +82,16 @@ export async function quorumStatusOf(tx: EntityManager, roundTableId: string): P
  */
 export function withDelegation(
   { attendance, quorum }: QuorumStatus,
-  delegation: { readonly isMember: boolean; readonly isAccredited: boolean },
+  delegation: { readonly isMember: boolean; readonly isAccredited: boolean; readonly isEntitled: boolean },
   difference: 1 | -1,
 ): QuorumStatus {
   const present = attendance.present + (delegation.isMember ? difference : 0);
   const accreditedPresent = attendance.accreditedPresent + (delegation.isAccredited ? difference : 0);
+  const entitledPresent = attendance.entitledPresent + (delegation.isEntitled ? difference : 0);
+  const withoutVote = (quorum.basis === "MEMBERS" ? present : accreditedPresent) - entitledPresent;
   return {
-    attendance: { ...attendance, present, accreditedPresent },
-    quorum: { ...quorum, present: quorum.basis === "MEMBERS" ? present : accreditedPresent },
+    attendance: { ...attendance, present, accreditedPresent, entitledPresent },
+    quorum: { ...quorum, present: entitledPresent, withoutVote },
   };
 }
 

@@ -14,8 +14,13 @@ export class QuorumState {
   baseCount: number;
   @Field(() => Int, { description: "Number of these delegations that must be present." })
   requiredCount: number;
-  @Field(() => Int, { description: "Number of these delegations that are present." })
+  @Field(() => Int, { description: "Number of these delegations that are present and may vote." })
   presentCount: number;
+  @Field(() => Int, {
+    description:
+      "Number of these delegations that are present, but whose credentials or voting rights do not let them vote. They count only for opening a round table.",
+  })
+  withoutVoteCount: number;
   @Field(() => Int, {
     description: "`presentCount` minus `requiredCount`. A negative number is the number of missing delegations.",
   })
@@ -30,6 +35,7 @@ export class QuorumState {
     this.baseCount = facts.base;
     this.requiredCount = facts.required;
     this.presentCount = facts.present;
+    this.withoutVoteCount = facts.withoutVote ?? 0;
     this.margin = facts.present - facts.required;
     this.isMet = isMet(facts);
     this.message = quorumMessage(facts);

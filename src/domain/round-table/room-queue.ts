@@ -107,6 +107,10 @@ export class RoomQueue<Item, Result> {
   }
 }
 
+/** Returns the delegations to which the senders belong. */
+export const ownDelegationIds = (requests: readonly RoomRequest<unknown>[]): string[] =>
+  requests.flatMap(({ admission }) => admission.seat?.delegationId ?? []);
+
 /** Records one request outside of the queue. The round table must be locked. */
 export async function recordAlone<Item, Result>(
   tx: Transaction,

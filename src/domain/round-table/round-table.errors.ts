@@ -56,7 +56,10 @@ export class NotPresent extends DomainError {
 export class QuorumNotMet extends DomainError {
   override code = "QUORUM_NOT_MET";
   override message: string;
-  @Field(() => Int, { description: "Number of delegations that are present." })
+  @Field(() => Int, {
+    description:
+      "Number of delegations that are present. For a ballot, only those that may vote count, and `objects` has those whose credentials are pending.",
+  })
   presentCount: number;
   @Field(() => Int, { description: "Number of delegations that must be present." })
   requiredCount: number;

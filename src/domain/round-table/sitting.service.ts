@@ -10,6 +10,7 @@ import { REASONS } from "../error-reason.enums.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseState } from "../refusals.js";
 import { AgendaItem, AgendaItemState } from "./agenda-items/agenda-item.entity.js";
+import { beginDay } from "./attendance/early-check-ins.js";
 import { requireFuture } from "./future-time.js";
 import { lockRoundTable, requireChair, requireNoOpenBallot } from "./access.js";
 import { checkOutEverybody } from "./attendance/set-presence.js";
@@ -42,9 +43,15 @@ export class SittingService {
   ) {}
 
   open(viewer: Viewer, id: string): Promise<RoundTable> {
-    return this.change(viewer, id, SCHEDULED, async (tx, roundTable) => {
+    return this.change(viewer, id, SCHEDULED, async (tx, roundTable, by) => {
+      const early = await beginDay(tx, roundTable, by);
       const lacking = await lackingQuorum(tx, roundTable);
-      if (lacking) refuse(new QuorumNotMet(lacking.present, lacking.required, lacking.base), [roundTable]);
+      if (lacking) {
+        const error = new QuorumNotMet(lacking.present, lacking.required, lacking.base);
+        if (early > 0)
+          error.message += ` Check-ins of earlier days do not count: ${early}. Repeat them with checkIn or callAttendance.`;
+        refuse(error, [roundTable]);
+      }
       return openSitting(tx, roundTable);
     });
   }
@@ -70,9 +77,10 @@ export class SittingService {
   }
 
   resume(viewer: Viewer, id: string): Promise<RoundTable> {
-    return this.change(viewer, id, SUSPENDED, async (tx, roundTable) => {
+    return this.change(viewer, id, SUSPENDED, async (tx, roundTable, by) => {
       requireNotSplit(roundTable);
       await requireConferenceInSession(tx, roundTable);
+      await beginDay(tx, roundTable, by);
       return openSitting(tx, roundTable);
     });
   }
@@ -101,7 +109,7 @@ export class SittingService {
     viewer: Viewer,
     roundTableId: string,
     from: RoundTableState,
-    work: (tx: Transaction, roundTable: RoundTable) => Promise<RoundTable>,
+    work: (tx: Transaction, roundTable: RoundTable, participationId: string) => Promise<RoundTable>,
   ): Promise<RoundTable> {
     const id = requireId(roundTableId);
     return this.transactions.run(viewer, async (tx) => {
@@ -115,7 +123,7 @@ export class SittingService {
           roundTable,
           `The round table is ${roundTable.state}. It must be ${from} for this.`,
         );
-      return work(tx, roundTable);
+      return work(tx, roundTable, admission.participationId);
     });
   }
 }
@@ -196,7 +204,8 @@ export async function lackingQuorum(tx: EntityManager, roundTable: RoundTable): 
   const { rules } = await tx.findOneByOrFail(RuleSet, { id: ruleSetId });
   if (!rules.quorum.at.includes("OPEN_SITTING")) return null;
   const { quorum } = await quorumStatusOf(tx, roundTable.id);
-  return isMet(quorum) ? null : quorum;
+  const count = { ...quorum, present: quorum.present + (quorum.withoutVote ?? 0) };
+  return isMet(count) ? null : count;
 }
 
 async function requireConferenceInSession(tx: EntityManager, roundTable: RoundTable): Promise<Conference> {

@@ -14,6 +14,7 @@ import { Recommendation, RecommendationState } from "../recommendation/recommend
 import { isItemOver, isOver } from "../round-table/access.js";
 import { AgendaItem, AgendaItemState } from "../round-table/agenda-items/agenda-item.entity.js";
 import { endItem } from "../round-table/agenda-items/agenda.service.js";
+import { beginDay } from "../round-table/attendance/early-check-ins.js";
 import { RoundTable, RoundTableState } from "../round-table/round-table.entity.js";
 import {
   checkedInAt,
@@ -39,7 +40,10 @@ export async function returnToPlenary(change: StructureChange, input: ReturnToPl
   await requireBallotsDeclared(tx, regionIds);
   // In stored data, the plenary can have been resumed or closed during its split.
   const hasPriorities = !isOver(plenary) && (await bringWork(change, regions, plenary, item, input));
-  if (!isOver(plenary)) await bringPeople(tx, regions, plenary);
+  if (!isOver(plenary)) {
+    await beginDay(tx, plenary, change.actor.id);
+    await bringPeople(tx, regions, plenary);
+  }
   for (const region of regions) if (!isOver(region)) await endMeeting(tx, region, hooks);
   for (const { id } of regions) await clearCalls(tx, id);
   await withdrawAnnouncementsOfSplit(tx, conference.id);

@@ -3,6 +3,7 @@ import { MAX_TITLE_LENGTH } from "../breakout/titles.js";
 import { requireOpen } from "../round-table/access.js";
 import type { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { takeUpItem } from "../round-table/agenda-items/agenda.service.js";
+import { beginDay } from "../round-table/attendance/early-check-ins.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { requireNotSplit, suspendSitting } from "../round-table/sitting.service.js";
 import { requireBallotsDeclared } from "../structure/affected-round-tables.js";
@@ -20,18 +21,13 @@ export async function splitByRegion(change: StructureChange, input: SplitByRegio
   const resumesAt = await timeAfter(tx, input.minutes);
   const plan = input.plan ? requirePlan(input.plan) : null;
   const payload = { isSplit: true, plenaryItemId: item.id };
-  if (plenary.splitItemId === item.id) {
-    if (!resumesAt) return item;
-    await tx.update(RoundTable, { id: plenary.id }, { resumesAt });
-    publishToAll(change, SplitChangedEvent, payload);
-    return item;
-  }
-  if (input.onlyIfSplit) return item;
+  if (plenary.splitItemId === item.id) return item;
   if (input.question != null) requireText("question", input.question, MAX_TITLE_LENGTH);
   requireNotSplit(plenary);
   requireOpen(plenary);
   await requireBallotsDeclared(tx, [plenary.id]);
 
+  await beginDay(tx, plenary, change.actor.id);
   const takenUp = await takeUpItem(tx, item);
   await suspendSitting(tx, plenary, resumesAt, hooks.onSittingEnd);
   await tx.update(RoundTable, { id: plenary.id }, { splitItemId: item.id });

@@ -1,6 +1,7 @@
 import { Field, ID, InputType, Int } from "type-graphql";
 import { Locale } from "../../platform/graphql/locale.js";
 import { TranslationInput } from "../../platform/graphql/translations.js";
+import { OMITTED_LOCALE } from "../round-table/require-locale.js";
 import { CallReason } from "../round-table/seats/seat.enums.js";
 
 export const MAX_MINUTES = 1440;
@@ -58,7 +59,7 @@ export class SplitByRegionInput {
   @Field(() => String, { nullable: true, description: "The question to all regions, up to 200 characters." })
   question?: string | null;
 
-  @Field(() => Locale, { nullable: true, description: "The language of the question. The default is English." })
+  @Field(() => Locale, { nullable: true, description: `The language of the question. ${OMITTED_LOCALE}` })
   locale?: Locale | null;
 
   @Field(() => Boolean, {
@@ -79,20 +80,6 @@ export class SplitByRegionInput {
       "With a plan, the server moves each region from ideas to priorities to a result; see `Breakout.plannedStep`. It never opens or closes a ballot.",
   })
   plan?: SplitPlanInput | null;
-
-  @Field(() => Boolean, {
-    nullable: true,
-    description:
-      "If true, nothing changes unless this item is split now. Send it with new `minutes`, so that a request that arrives after the return does not split again.",
-  })
-  onlyIfSplit?: boolean | null;
-
-  @Field(() => Boolean, {
-    nullable: true,
-    description:
-      "Whether the regions that meet for the first time clear their `earlyCheckIns`, as `callAttendance` can.",
-  })
-  clearsEarlyCheckIns?: boolean | null;
 }
 
 @InputType({ description: "Input for bringing the regions back." })
@@ -125,7 +112,7 @@ export class ChangeSplitInput {
 
   @Field(() => Locale, {
     nullable: true,
-    description: "The language of the question; EN if omitted. The question stays as it is in the other languages.",
+    description: `The language of the question. The question stays as it is in the other languages. ${OMITTED_LOCALE}`,
   })
   locale?: Locale | null;
 

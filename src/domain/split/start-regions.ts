@@ -10,7 +10,7 @@ import { copyItemTo } from "../programme/agenda-change.service.js";
 import { isItemOver } from "../round-table/access.js";
 import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { reopenItem, returnToAgenda, takeUpItem } from "../round-table/agenda-items/agenda.service.js";
-import { clearEarlyCheckIns } from "../round-table/attendance/early-check-ins.js";
+import { beginDay } from "../round-table/attendance/early-check-ins.js";
 import { RoundTable, RoundTableState } from "../round-table/round-table.entity.js";
 import { checkedInAt } from "../round-table/attendance/set-presence.js";
 import { lackingQuorum, openSitting } from "../round-table/sitting.service.js";
@@ -21,7 +21,6 @@ import { namingRoundTable } from "./naming-round-table.js";
 
 export interface RegionSettings extends BreakoutSettingsInput {
   readonly plan: SplitPlan | null;
-  readonly clearsEarlyCheckIns?: boolean | null;
   /** For a region that has never met on the item. Without it, it takes what is missing from the first region that has. */
   readonly forNew?: BreakoutSettingsInput;
 }
@@ -37,7 +36,7 @@ export async function startRegions(
     tx,
     regions.map(({ id }) => id),
   );
-  if (settings.clearsEarlyCheckIns) for (const region of regions) await clearEarlyCheckIns(tx, region, actor.id);
+  for (const region of regions) await beginDay(tx, region, actor.id);
   await checkInAtRegions(tx, regions, await checkedInAt(tx, [item.roundTableId]));
   const earlier = await breakoutsOfCopies(tx, item);
   const forNew = settings.forNew ?? settingsLike(earlier[0], settings);

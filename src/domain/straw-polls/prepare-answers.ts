@@ -1,32 +1,39 @@
 import type { Transaction } from "../../event-log/transactions.js";
-import { queryPrepared } from "../../platform/database/prepared-statements.js";
+import { inOneRoundTrip, queryPrepared } from "../../platform/database/prepared-statements.js";
 import { Locale } from "../../platform/graphql/locale.js";
 import { findIn } from "../../platform/graphql/row-loaders.js";
 import { RATES } from "../quotas.rules.js";
 import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
+import { requireReplaces } from "../require-seen.js";
 import { maySpeakForDelegation } from "../round-table/admission.policy.js";
+import { readPresenceCheck } from "../round-table/attendance/automatic-check-in.js";
 import { lockRates } from "../round-table/limit-rate.js";
-import type { Recorder, RoomBatch } from "../round-table/room-queue.js";
+import { ownDelegationIds, type Recorder, type RoomBatch } from "../round-table/room-queue.js";
 import { isEntered, replaceEntries } from "../spoken-entries/write-entries.js";
 import type { StrawPoll } from "./straw-poll.entity.js";
 import { StrawPollAnsweredEvent } from "./straw-poll.events.js";
+import { AnswerStrawPollInput } from "./straw-poll.inputs.js";
 import { strawPollById } from "./straw-poll.loaders.js";
 import { optionsOf } from "./straw-poll.rules.js";
 
-/** Prepares a batch of answers to a straw poll. An item is the number of an option. */
+export type SentAnswer = Pick<AnswerStrawPollInput, "option" | "expectedOption">;
+
+/** Prepares a batch of answers to a straw poll. */
 export async function prepareAnswers(
   tx: Transaction,
-  { subjectId: strawPollId, requests }: RoomBatch<number>,
-): Promise<Recorder<number, StrawPoll>> {
+  { subjectId: strawPollId, requests }: RoomBatch<SentAnswer>,
+): Promise<Recorder<SentAnswer, StrawPoll>> {
   const poll = (await findIn(tx, strawPollById, strawPollId))!;
   // The lock on a delegation's counter also keeps other nodes from changing its answer, so it comes before the read.
   const rates = await lockRates(tx, requests, "strawPollAnswers", RATES.strawPollAnswers);
-  const rows = await queryPrepared<{ delegation_id: string; option: number; is_entered: boolean }>(
-    tx,
-    "read_straw_poll_answers",
-    READ,
-    [strawPollId, requests.flatMap(({ admission }) => admission.seat?.delegationId ?? [])],
-  );
+  const delegationIds = ownDelegationIds(requests);
+  const [rows, requirePresent] = await inOneRoundTrip([
+    queryPrepared<{ delegation_id: string; option: number; is_entered: boolean }>(tx, "read_straw_poll_answers", READ, [
+      strawPollId,
+      delegationIds,
+    ]),
+    readPresenceCheck(tx, poll.roundTableId, delegationIds),
+  ]);
   // A delegation that repeats what staff have entered makes it its own answer.
   const stored = new Map(rows.filter((row) => !row.is_entered).map((row) => [row.delegation_id, row.option]));
   const changed = new Map<string, number>();
@@ -34,10 +41,13 @@ export async function prepareAnswers(
     decide({ accountId, admission, item }) {
       if (!maySpeakForDelegation(admission))
         refuseViewer("DELEGATION_OFFICE", "A member delegation with a seat answers, but not through an adviser.");
-      const option = requireOption(poll, item);
+      const option = requireOption(poll, item.option);
       const { delegationId } = admission.seat!;
       if (option === (changed.get(delegationId) ?? stored.get(delegationId))) return poll; // also a retry after the close
       requireOpenPoll(poll);
+      const current = changed.get(delegationId) ?? rows.find((row) => row.delegation_id === delegationId)?.option;
+      if (option !== current) requireReplaces("expectedOption", item.expectedOption, current ?? null);
+      requirePresent({ delegationId, admission });
       rates.count(admission);
 
       changed.set(delegationId, option);

@@ -1,12 +1,10 @@
-/** A word of this length may have two wrong letters, a shorter one only one. */
-const LONG_WORD = 8;
-/** Up to this length, another letter makes another word: "now" and "not". */
-const SHORT_WORD = 3;
+/** In a shorter word, a letter more or less often makes another word: "cost" and "coast". */
+const LONG_WORD = 6;
 
 /**
  * Whether two texts differ only as a typing mistake and its correction do: in capitals, accents, spaces and punctuation, or in
- * a letter or two of a word. No word may come or go, and no number or currency may change. It refuses the usual ways to
- * turn a meaning round, but cannot tell whether the meaning is the same.
+ * a slip within a word. No word may come or go, and no number or currency may change. No letter may take the place of another,
+ * which is how most words turn into others: "Gambia" and "Zambia", "hire" and "fire".
  */
 export function isRespelling(before: string, after: string): boolean {
   const numbersOf = (text: string): string => (text.match(/\p{N}+|[\p{Sc}%]/gu) ?? []).join(" ");
@@ -23,7 +21,7 @@ export interface ReplacedWord {
   readonly corrected: string;
 }
 
-/** Returns the words of a respelling that have other letters. Any of them can be another word, such as "Iraq" for "Iran". */
+/** Returns the words of a respelling that have other letters. It can still be another word, such as "trial" for "trail". */
 export function replacedWords(before: string, after: string): ReplacedWord[] {
   const [a, b] = [typedWordsIn(before), typedWordsIn(after)];
   if (a.length !== b.length || wordsIn(before).join("") === wordsIn(after).join("")) return [];
@@ -34,24 +32,18 @@ export function replacedWords(before: string, after: string): ReplacedWord[] {
 
 const typedWordsIn = (text: string): string[] => text.match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
 
+/** Whether two letters have changed places, a letter is doubled, or one is missing inside of a long word. */
 function isClose(word: string, other: string): boolean {
-  const length = Math.max(word.length, other.length);
-  const lettersOf = (one: string): string => [...one].sort().join("");
-  if (length <= SHORT_WORD && word.length === other.length && lettersOf(word) !== lettersOf(other)) return false;
-  // Two letters at the start are often a prefix: "increase" and "decrease", "possible" and "impossible".
-  return isWithin(length >= LONG_WORD && word.slice(0, 2) === other.slice(0, 2) ? 2 : 1, word, other);
+  const [short, long] = word.length <= other.length ? [word, other] : [other, word];
+  const at = long.split("").findIndex((letter, index) => letter !== short[index]);
+  if (at === -1) return true;
+  if (short.length === long.length)
+    return short === long.slice(0, at) + long.charAt(at + 1) + long.charAt(at) + long.slice(at + 2);
+  if (short !== long.slice(0, at) + long.slice(at + 1)) return false;
+  return long[at] === long[at - 1] || (long.length >= LONG_WORD && at > 0 && at < short.length);
 }
 
 function wordsIn(text: string): string[] {
   const folded = text.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase();
   return folded.match(/[\p{L}\p{N}]+/gu) ?? [];
-}
-
-/** Whether so many edits turn one word into the other. An edit adds, removes or replaces a letter, or swaps two. */
-function isWithin(edits: number, a: string, b: string): boolean {
-  if (a === b) return true;
-  if (a[0] === b[0]) return isWithin(edits, a.slice(1), b.slice(1));
-  if (edits === 0) return false;
-  const skipping = (inA: number, inB: number): boolean => isWithin(edits - 1, a.slice(inA), b.slice(inB));
-  return skipping(1, 0) || skipping(0, 1) || skipping(1, 1) || (a[0] === b[1] && a[1] === b[0] && skipping(2, 2));
 }

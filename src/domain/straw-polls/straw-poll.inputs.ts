@@ -1,5 +1,6 @@
 import { Field, ID, InputType, Int } from "type-graphql";
 import { Locale } from "../../platform/graphql/locale.js";
+import { OMITTED_LOCALE } from "../round-table/require-locale.js";
 
 @InputType({ description: "The paragraph that a straw poll is about." })
 export class StrawPollParagraphInput {
@@ -55,7 +56,10 @@ export class OpenStrawPollInput {
   })
   options?: string[] | null;
 
-  @Field(() => Locale, { nullable: true, description: "The language of `question` and `options`; EN if omitted." })
+  @Field(() => Locale, {
+    nullable: true,
+    description: `The language of \`question\` and \`options\`. ${OMITTED_LOCALE}`,
+  })
   locale?: Locale | null;
 
   @Field(() => [StrawPollTranslationInput], {
@@ -80,6 +84,13 @@ export class AnswerStrawPollInput {
     description: "For staff: the delegation that answered in the room. It must not have answered itself.",
   })
   onBehalfOfId?: string | null;
+
+  @Field(() => Int, {
+    nullable: true,
+    description:
+      "The answer that this one replaces; null for none. Another one gives ANSWER_CHANGED. If omitted, any is replaced.",
+  })
+  expectedOption?: number | null;
 }
 
 @InputType({ description: "Input for closing a straw poll." })

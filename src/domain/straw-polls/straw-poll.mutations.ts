@@ -3,7 +3,7 @@ import type { Context } from "../../platform/graphql/context.js";
 import { InvalidInput, InvalidState, StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
-import { RoundTableNotOpen } from "../round-table/round-table.errors.js";
+import { NotPresent, RoundTableNotOpen } from "../round-table/round-table.errors.js";
 import { StrawPoll } from "./straw-poll.entity.js";
 import {
   AnswerStrawPollInput,
@@ -26,7 +26,7 @@ const AnswerStrawPoll = mutationResult(
   "answerStrawPoll",
   "The answer was recorded.",
   { strawPoll: [StrawPoll, "The straw poll."] },
-  [InvalidInput, InvalidState],
+  [InvalidInput, InvalidState, NotPresent],
 );
 
 const CloseStrawPoll = mutationResult(

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { IsNull } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
@@ -11,11 +11,14 @@ import { refuseInput, refuseState, requireRoom } from "../refusals.js";
 import { RecommendationParagraph } from "../recommendation/paragraphs/paragraph.entity.js";
 import { RecommendationVersion } from "../recommendation/versions/recommendation-version.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
+import { requireVersion } from "../require-seen.js";
 import { lockRow, requireChair, requireItemNotOver, requireOpen } from "../round-table/access.js";
 import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
+import { AutomaticCheckIn } from "../round-table/attendance/automatic-check-in.js";
+import { requireLocale } from "../round-table/require-locale.js";
 import { RoomQueue } from "../round-table/room-queue.js";
 import { replaceEntries } from "../spoken-entries/write-entries.js";
-import { prepareAnswers } from "./prepare-answers.js";
+import { prepareAnswers, type SentAnswer } from "./prepare-answers.js";
 import { isRespelling } from "./spelling.rules.js";
 import { copyTranslationsTo, forgetTranslations } from "../translation/stored-translations.js";
 import { enterAnswer } from "./enter-answer.js";
@@ -38,9 +41,11 @@ import { requireTranslations, requireWords, storeTypedTranslations } from "./typ
 
 /** Opening and closing take the exclusive lock of the round table and answers the shared one, so no answer comes after the close. */
 export class StrawPollService {
-  private readonly answers: RoomQueue<number, StrawPoll>;
+  private readonly answers: RoomQueue<SentAnswer, StrawPoll>;
+  private readonly checkIn: AutomaticCheckIn;
 
   constructor(private readonly transactions: Transactions) {
+    this.checkIn = new AutomaticCheckIn(transactions);
     this.answers = new RoomQueue(transactions, { subject: StrawPoll, prepare: prepareAnswers });
   }
 
@@ -49,7 +54,8 @@ export class StrawPollService {
     const agendaItemId = requireId(input.agendaItemId);
     return this.transactions.run(viewer, async (tx) => {
       const { row: item, roundTable, admission } = await lockRow(tx, viewer, AgendaItem, agendaItemId, "write");
-      const words = requireWords(input);
+      const locale = await requireLocale(tx, roundTable.id, input.locale, [input.question, ...(input.options ?? [])]);
+      const words = requireWords({ ...input, locale });
       const translations = requireTranslations(words, input.translations ?? []);
       requireChair(admission, "Asking the room");
       requireOpen(roundTable);
@@ -67,8 +73,11 @@ export class StrawPollService {
 
   /** Replaces the earlier answer of the delegation. Safe to repeat. */
   answer(viewer: Viewer, input: AnswerStrawPollInput): Promise<StrawPoll> {
-    if (input.onBehalfOfId != null) return this.transactions.run(viewer, (tx) => enterAnswer(tx, viewer, input));
-    return this.answers.run(viewer, requireId(input.strawPollId), input.option);
+    return this.checkIn.around(viewer, () =>
+      input.onBehalfOfId == null
+        ? this.answers.run(viewer, requireId(input.strawPollId), input)
+        : this.transactions.run(viewer, (tx) => enterAnswer(tx, viewer, input)),
+    );
   }
 
   /** Safe to repeat. */
@@ -153,7 +162,7 @@ async function respell(tx: Transaction, poll: StrawPoll, words: Words): Promise<
     refuseState(
       "SPELLING_ONLY",
       "CLOSED",
-      "Only the spelling of a closed straw poll can change. Discard it and ask again.",
+      "Only the spelling of a closed straw poll can change, and no letter can replace another. Use discardStrawPoll and ask again.",
     );
   const [question, options] = [words.ownQuestion!, words.ownOptions];
   const isAsAsked = isDeepStrictEqual(asked, corrected);
@@ -204,7 +213,7 @@ async function findParagraph(
   const [recommendationId, paragraphId] = [requireId(input.recommendationId), requireId(input.paragraphId)];
   const text = (await tx.findOneBy(Recommendation, { id: recommendationId, agendaItemId })) ?? refuse(new NotFound());
   const number = text.currentVersion;
-  if (input.expectedVersion !== number) refuse(new StaleVersion(number));
+  requireVersion(input.expectedVersion, number);
   const { id: versionId } = await tx.findOneByOrFail(RecommendationVersion, { recommendationId, number });
   if (!(await tx.existsBy(RecommendationParagraph, { versionId, paragraphId })))
     refuseInput("VALUE_UNKNOWN", "paragraph", "The text has no such paragraph.");

@@ -19,14 +19,14 @@ export function requireWords({
   question,
   options,
   locale,
-}: Pick<OpenStrawPollInput, "question" | "options" | "locale">): TypedWords {
+}: Pick<OpenStrawPollInput, "question" | "options"> & { readonly locale: Locale }): TypedWords {
   if (options && (options.length < 2 || options.length > MAX_OPTIONS))
     refuseInput("VALUE_OUT_OF_RANGE", "options", `A straw poll has 2 to ${MAX_OPTIONS} options.`);
   if (options && question == null) refuseInput("VALUE_MISSING", "question", "Your own options need your own question.");
   const ownOptions = options?.map((option) => requireText("options", option, MAX_OPTION_LENGTH)) ?? null;
   requireDistinct("options", ownOptions ?? [], "Two options have the same words.");
   const ownQuestion = question == null ? null : requireText("question", question, MAX_QUESTION_LENGTH);
-  return { ownQuestion, ownOptions, locale: locale ?? Locale.EN };
+  return { ownQuestion, ownOptions, locale };
 }
 
 export function requireTranslations(original: TypedWords, given: readonly StrawPollTranslationInput[]): TypedWords[] {

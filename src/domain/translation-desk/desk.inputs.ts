@@ -35,7 +35,7 @@ export class SaveTranslationInput extends TranslationTaskInput {
   @Field(() => String, {
     nullable: true,
     description:
-      "`TranslationTask.text` as the user has seen it, or an empty text if it was null. If a colleague has saved another one since, the reason of the refusal is TRANSLATED_MEANWHILE. If omitted, it is replaced.",
+      "The `TranslationTask.text` that this one replaces; none if omitted. Another one from a colleague gives TRANSLATED_MEANWHILE.",
   })
   expectedText?: string | null;
 }

@@ -8,7 +8,8 @@ import { refuse } from "../../platform/kernel/refusal.js";
 import { Conference } from "../conference/conference.entity.js";
 import { Participation } from "../conference/participation.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
-import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
+import { refuseInput, refuseViewer } from "../refusals.js";
+import { requireSeen } from "../require-seen.js";
 import { lockRoundTable, requireNotOver } from "../round-table/access.js";
 import { viewerRoleOf } from "../round-table/admission.policy.js";
 import { requirePerson } from "../round-table/hall-screens/hall-screen.service.js";
@@ -73,15 +74,11 @@ export class DeskService {
       const task = taskOf(passage, locale);
       const isDraft = isByMachine && passage.inText !== undefined;
       if (sent === (isByMachine ? task.machineText : task.text)) return { text: sent, isDraft };
-      const isUnseen =
-        !isByMachine && task.text !== null && input.expectedText != null && input.expectedText !== task.text;
       // A retry finds its own words, which can differ from those sent, for example by a typed number.
-      if (isUnseen && !(await wasSavedBy(tx, task, by)))
-        refuseState(
-          "TRANSLATED_MEANWHILE",
-          "DONE",
-          "A colleague has translated this meanwhile. Read that translation before you replace it.",
-        );
+      if (!isByMachine && task.text !== null && !(await wasSavedBy(tx, task, by))) {
+        const refusal = { reason: "TRANSLATED_MEANWHILE", state: "DONE" } as const;
+        requireSeen({ field: "expectedText", sent: input.expectedText, ifOmitted: "", current: task.text, refusal });
+      }
 
       const text = isByMachine ? sent : await fileTranslation(tx, passage, { locale, text: sent, by });
       await storeTranslations(tx, [
@@ -193,12 +190,8 @@ async function lockTask(
 }
 
 function requireSameWording(passage: DeskPassage, { locale, wordingHash }: SaveTranslationInput): void {
-  if (wordingHash !== wordingHashOf(passage, locale))
-    refuseState(
-      "ORIGINAL_CHANGED",
-      "CHANGED",
-      "The original, or the translation that an amendment changes, has changed meanwhile. Compare your translation with it, and save again.",
-    );
+  const refusal = { reason: "ORIGINAL_CHANGED", state: "CHANGED" } as const;
+  requireSeen({ field: "wordingHash", sent: wordingHash, current: wordingHashOf(passage, locale), refusal });
 }
 
 /** The wording of a proposal is a whole paragraph, however few words the delegation has sent. */

@@ -1,7 +1,5 @@
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { requireId, requireText } from "../../platform/graphql/input.js";
-import { refuse } from "../../platform/kernel/refusal.js";
 import { fileLateTranslation } from "../corrigenda/file-late-translation.js";
 import { readShownText } from "../corrigenda/shown-text.loaders.js";
 import type { Place } from "../corrigenda/shown-text.js";
@@ -9,7 +7,9 @@ import type { Viewer } from "../identity/viewer.policy.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { isAdopted } from "../recommendation/recommendation.rules.js";
 import { MAX_TITLE_LENGTH } from "../recommendation/text-input.js";
-import { requireSeen, requireTranslatable, translateVersion, type TranslationRequest } from "./translate-version.js";
+import { requireSeen } from "../require-seen.js";
+import { requireSeenTranslation } from "./require-seen-translation.js";
+import { requireTranslatable, translateVersion, type TranslationRequest } from "./translate-version.js";
 import {
   completeParagraphs,
   readSubmittedText,
@@ -46,12 +46,18 @@ export class TextTranslationService {
 async function translateAdopted(tx: Transaction, text: Recommendation, request: TranslationRequest): Promise<void> {
   const { locale, title, isConformed, replacesConformed, by } = request;
   const shown = await readShownText(tx, text);
-  const { length: corrigendumCount } = shown.stored.corrigenda;
-  if ((request.expectedCorrigendumCount ?? corrigendumCount) !== corrigendumCount)
-    refuse(new StaleVersion(text.currentVersion));
+  requireSeen({
+    field: "expectedCorrigendumCount",
+    sent: request.expectedCorrigendumCount,
+    ifOmitted: 0,
+    current: shown.stored.corrigenda.length,
+    refusal: { version: text.currentVersion },
+  });
   const filed = shown.paragraphsIn(locale);
   const submitted = readSubmittedText(request.typed, filed);
-  requireSeen({ ...text, titleTranslations: shown.titleTranslations }, filed, submitted, request);
+  const { isPrinted, filedById } = shown.language(locale);
+  const translation = { filed, draftedById: isPrinted ? null : filedById };
+  requireSeenTranslation({ ...text, titleTranslations: shown.titleTranslations }, translation, submitted, request);
   const sent = completeParagraphs(filed, submitted).filter(({ id }) => "texts" in submitted || submitted.byId.has(id));
   const words = new Map<Place, string>(sent.map((paragraph) => [paragraph.id, paragraph.text]));
   if (title !== null) words.set(null, title);

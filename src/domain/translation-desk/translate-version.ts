@@ -1,12 +1,11 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
-import { requireId } from "../../platform/graphql/input.js";
 import { languageTag, type Locale } from "../../platform/graphql/locale.js";
 import { StaleVersion } from "../../platform/graphql/domain-errors.js";
-import { normalizeText } from "../../platform/kernel/text.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Conference } from "../conference/conference.entity.js";
 import { refuseInput, refuseState } from "../refusals.js";
+import { requireVersion } from "../require-seen.js";
 import type { RoundTableAccess } from "../round-table/access.js";
 import { requireAmendable } from "../recommendation/amendments/proposing/amendment-checks.js";
 import { replaceWords } from "../recommendation/amendments/proposing/replace-words.js";
@@ -23,7 +22,11 @@ import { TEXT_ROWS, PARAGRAPHS_CONTENT } from "../recommendation/recommendation.
 import type { Recommendation } from "../recommendation/recommendation.entity.js";
 import { TranslationFiledEvent } from "../recommendation/recommendation.events.js";
 import { isAdopted, isVotable } from "../recommendation/recommendation.rules.js";
-import { Conformity, RecommendationVersion } from "../recommendation/versions/recommendation-version.entity.js";
+import {
+  Conformity,
+  RecommendationText,
+  RecommendationVersion,
+} from "../recommendation/versions/recommendation-version.entity.js";
 import { MAX_STORED_TEXT_LENGTH, refuseTooLong } from "../recommendation/text-input.js";
 import {
   completeParagraphs,
@@ -34,6 +37,7 @@ import {
   type TypedText,
 } from "../recommendation/translations/translation-input.js";
 import type { FileTranslationInput } from "../recommendation/translations/translation.inputs.js";
+import { requireSeenTranslation } from "./require-seen-translation.js";
 
 /** Replacing a conformed translation adds a version that has the hash of the one before it. All versions are kept. */
 export const MAX_EQUAL_VERSIONS = 100;
@@ -79,7 +83,8 @@ export async function translateVersion(
   const submitted = readSubmittedText(request.typed, filed);
   const filing = { recommendation, version, locale, conformity, filed, submitted, title, by };
   if (mayBeRetry) return isFiled(filing) ? undefined : refuse(new StaleVersion(version.number));
-  requireSeen(recommendation, filed, submitted, request);
+  const draft = await tx.findOneBy(RecommendationText, { versionId: version.id, locale, conformity: Conformity.DRAFT });
+  requireSeenTranslation(recommendation, { filed, draftedById: draft?.filedById ?? null }, submitted, request);
   if (replacesConformed && conformity === Conformity.CONFORMED) await replaceConformed(tx, filing);
   else await fileInVersion(tx, filing, isConformed);
 }
@@ -148,7 +153,7 @@ export async function requireTranslatable(
   { expectedVersion, locale }: FileTranslationInput,
 ): Promise<void> {
   const { state, currentVersion } = recommendation;
-  if (currentVersion !== expectedVersion) refuse(new StaleVersion(currentVersion));
+  requireVersion(expectedVersion, currentVersion);
   if (!isVotable(state) && !isAdopted(recommendation))
     refuseState(
       "RECOMMENDATION_STATE",
@@ -158,28 +163,4 @@ export async function requireTranslatable(
   const conference = await tx.findOneByOrFail(Conference, { id: roundTable.conferenceId });
   if (!conference.workingLanguages.includes(locale))
     refuseInput("NOT_WORKING_LANGUAGE", "locale", "This is not a working language of the conference.");
-}
-
-/**
- * Throws `StaleVersion` if another translation was filed than the one that the user has seen. A retry may find its own
- * translation.
- */
-export function requireSeen(
-  { titleTranslations, currentVersion }: Pick<Recommendation, "titleTranslations" | "currentVersion">,
-  filed: readonly FiledParagraph[],
-  submitted: SubmittedText,
-  { locale, title, expectedTitle, paragraphs }: FileTranslationInput,
-): void {
-  const texts = new Map(filed.map((one) => [one.id, one.text]));
-  const changes = [
-    { now: titleTranslations[languageTag(locale)], expected: expectedTitle, sent: title },
-    ...(paragraphs ?? []).map((one) => ({
-      now: texts.get(requireId(one.paragraphId)),
-      expected: one.expectedText,
-      sent: "byId" in submitted ? submitted.byId.get(requireId(one.paragraphId)) : one.text,
-    })),
-  ];
-  for (const { now, expected, sent } of changes)
-    if (expected != null && (now ?? "") !== expected && now !== normalizeText(sent ?? ""))
-      refuse(new StaleVersion(currentVersion));
 }

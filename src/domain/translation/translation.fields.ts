@@ -25,22 +25,17 @@ export class RoundTableTranslationsResolver {
   @shareable
   @FieldResolver(() => TranslationConnection, {
     description:
-      "The translations under an agenda item (its breakout, straw polls and presentation), or of the comments on a text. `TranslationsChangedEvent` brings later ones.",
+      "The translations under an agenda item (its title, breakout, straw polls and presentation), or of the comments on a text. `TranslationsChangedEvent` brings later ones.",
   })
   async translations(
     @Root() { id: roundTableId }: RoundTable,
     @Arg("parentId", () => ID, { description: "The agenda item or the recommendation." }) parentId: string,
     @Arg("locale", () => Locale, ONLY_LOCALE) locale: Locale | null,
-    @Arg("withItemTitle", () => Boolean, {
-      defaultValue: false,
-      description: "Whether to add those of the item's title.",
-    })
-    withItemTitle: boolean,
     @Args(() => PageArgs) args: PageArgs,
     @Ctx() context: Context,
   ): Promise<Page<Translation>> {
     const role = await viewerRoleIn(context, roundTableId);
-    return loadTranslations(context.reader, { roundTableId, parentId, locale, role, withItemTitle }, args);
+    return loadTranslations(context.reader, { roundTableId, parentId, locale, role }, args);
   }
 }
 

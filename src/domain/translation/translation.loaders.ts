@@ -22,18 +22,17 @@ interface Selection {
   readonly parentId: string;
   readonly locale: Locale | null;
   readonly role: ViewerRole | null;
-  readonly withItemTitle: boolean;
 }
 
 const AUDIENCES = ["PUBLIC", "BODY", "STAFF"] as const;
 const KEY = `(x."subjectId" || ' ' || x.part || ' ' || l) COLLATE "C"`;
 
-// $6 and $7 are the ids in the cursors, with which PostgreSQL can skip the other ideas and comments. The rest follows `bestTranslation`.
+// $5 and $6 are the ids in the cursors, with which PostgreSQL can skip the other ideas and comments. The rest follows `bestTranslation`.
 const TRANSLATED = `
   FROM (${passagesWhere(`p.round_table_id = $1 AND p.parent_id = $2 AND p.audience = ${anyOf("$3", "text")}
-    AND p.subject_id BETWEEN coalesce($6::uuid, '00000000-0000-0000-0000-000000000000') AND coalesce($7::uuid, 'ffffffff-ffff-ffff-ffff-ffffffffffff')`)}) x,
+    AND p.subject_id BETWEEN coalesce($5::uuid, '00000000-0000-0000-0000-000000000000') AND coalesce($6::uuid, 'ffffffff-ffff-ffff-ffff-ffffffffffff')`)}) x,
     unnest((SELECT $4::text[])) l
-  WHERE l <> x."originalLocale" AND ($5 OR x.kind <> 'AGENDA_ITEM')
+  WHERE l <> x."originalLocale"
     AND (x.typed ? lower(l) OR EXISTS (
       SELECT FROM translation t WHERE (t.subject_id, t.part, t.locale) = (x."subjectId", x.part, l) AND strpos(x.original, t.original) > 0))`;
 
@@ -43,7 +42,7 @@ export async function loadTranslations(
   selection: Selection,
   args: PageArgs,
 ): Promise<Page<Translation>> {
-  const { roundTableId, parentId, locale, role, withItemTitle } = selection;
+  const { roundTableId, parentId, locale, role } = selection;
   const request = pageRequest(args, "RoundTable.translations", isKey);
   const { after, before, limit, fromEnd } = request;
   const audiences = AUDIENCES.filter((audience) => mayReadPassage(role, { audience }));
@@ -52,14 +51,13 @@ export async function loadTranslations(
     isUuid(parentId) ? parentId : null,
     audiences,
     locale ? [locale] : Object.values(Locale),
-    withItemTitle,
   ];
   const rows: (Passage & { readonly locale: Locale })[] = await reader.read((tx) =>
     queryPrepared(
       tx,
       fromEnd ? "last_translations" : "first_translations",
-      `SELECT x.*, l AS locale ${TRANSLATED} AND ($8::text IS NULL OR ${KEY} > $8) AND ($9::text IS NULL OR ${KEY} < $9)
-       ORDER BY ${KEY} ${fromEnd ? "DESC" : "ASC"} LIMIT $10`,
+      `SELECT x.*, l AS locale ${TRANSLATED} AND ($7::text IS NULL OR ${KEY} > $7) AND ($8::text IS NULL OR ${KEY} < $8)
+       ORDER BY ${KEY} ${fromEnd ? "DESC" : "ASC"} LIMIT $9`,
       [...values, after?.split(" ")[0], before?.split(" ")[0], after, before, limit],
     ),
   );

@@ -1,6 +1,7 @@
 import { type EntityManager, IsNull } from "typeorm";
+import { requireVersion } from "../../domain/require-seen.js";
 import type { Transactions } from "../../event-log/transactions.js";
-import { NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireText } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
@@ -36,7 +37,7 @@ export class BureauAnswerService {
       if (part && isEqual(newestValue(part), value)) return consultation;
       const version = part?.version ?? 0;
       // With the part in `objects`, the client can show the text of the colleague.
-      if (version !== expectedVersion) refuse(new StaleVersion(version), part ? [part] : []);
+      requireVersion(expectedVersion, version, part ? [part] : []);
       const submitted = { text: part?.text ?? "", choices: part?.choices ?? [] };
       const row = {
         ...(isReopened(answer) ? submitted : value),
@@ -59,7 +60,7 @@ export class BureauAnswerService {
       const { answer, own, consultation } = await lockAnswer(tx, viewer, consultationId);
       requireMaySubmit(own);
       if (!isDraft(answer)) return consultation;
-      if (answer.version !== expectedVersion) refuse(new StaleVersion(answer.version));
+      requireVersion(expectedVersion, answer.version);
       const parts = await tx.findBy(AnswerPart, { answerId: answer.id });
       if (parts.every((part) => isEmpty(newestValue(part))))
         refuseState("ANSWER_EMPTY", "DRAFT", "The answer is empty. Answer at least one question.");

@@ -97,8 +97,7 @@ export class PublishThemesInput {
 
   @Field(() => PublishedFigures, {
     nullable: true,
-    description:
-      "Which figures everybody outside the secretariat gets; REGIONS if omitted. It cannot be changed later.",
+    description: "Which figures everybody outside the secretariat gets; TOTALS if omitted. It cannot be changed later.",
   })
   figures?: PublishedFigures | null;
 }

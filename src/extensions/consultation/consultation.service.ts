@@ -1,7 +1,8 @@
 import type { EntityManager } from "typeorm";
+import { requireVersion } from "../../domain/require-seen.js";
 import type { EventClass } from "../../event-log/declared-event.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { InvalidInput, NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
+import { InvalidInput, NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId, requireText } from "../../platform/graphql/input.js";
 import { requireTranslations } from "../../platform/graphql/translations.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
@@ -51,7 +52,7 @@ export class ConsultationService {
       await requireClosingTime(tx, closesAt);
       if (changedId === null) await requireNotTooMany(tx, conferenceId);
       const current = changedId === null ? 0 : await versionOfPrepared(tx, viewer, changedId, conferenceId);
-      if (current !== expectedVersion) refuse(new StaleVersion(current), [{ id }]);
+      requireVersion(expectedVersion, current, [{ id }]);
 
       const row = { title, titleTranslations, closesAt, version: current + 1 };
       if (changedId === null) await tx.insert(Consultation, { ...row, id, conferenceId });
@@ -73,7 +74,7 @@ export class ConsultationService {
       const { consultation, state } = access;
       if (state === OPEN) return consultation;
       requireState(access, PREPARED);
-      requireVersion(consultation, expectedVersion);
+      requireVersion(expectedVersion, consultation.version, [consultation]);
       const [, opened]: [unknown, number] = await tx.query(
         "UPDATE consultation SET opened_at = clock_timestamp() WHERE id = $1 AND closes_at > clock_timestamp()",
         [consultation.id],
@@ -93,7 +94,7 @@ export class ConsultationService {
       const { consultation } = access;
       requireState(access, OPEN);
       if (consultation.closesAt.getTime() === closesAt.getTime()) return consultation;
-      requireVersion(consultation, expectedVersion);
+      requireVersion(expectedVersion, consultation.version, [consultation]);
       await requireClosingTime(tx, closesAt);
       if (closesAt < consultation.closesAt)
         refuse(outOfRange("closesAt", "closesAt must be later than the present closing time."));
@@ -124,8 +125,8 @@ export class ConsultationService {
       const { id, conferenceId } = consultation;
       if (state === PUBLISHED && (input.figures ?? consultation.figures) === consultation.figures) return consultation;
       requireState(access, CLOSED);
-      requireVersion(consultation, expectedVersion);
-      const figures = input.figures ?? PublishedFigures.REGIONS;
+      requireVersion(expectedVersion, consultation.version, [consultation]);
+      const figures = input.figures ?? PublishedFigures.TOTALS;
       await tx.query("UPDATE consultation SET published_at = clock_timestamp(), figures = $2 WHERE id = $1", [
         id,
         figures,
@@ -145,10 +146,6 @@ export async function publishStep(
 ): Promise<Consultation> {
   tx.publish(kind, conferenceId, { consultationId: id });
   return tx.findOneByOrFail(Consultation, { id });
-}
-
-export function requireVersion(consultation: Consultation, expectedVersion: number): void {
-  if (consultation.version !== expectedVersion) refuse(new StaleVersion(consultation.version), [consultation]);
 }
 
 /** Locks a prepared consultation and returns its version. */

@@ -28,7 +28,7 @@ export async function importConsultations(
     path: ["consultations", index],
     id: uuidv7(),
     times: timesOf(consultation),
-    figures: PublishedFigures[consultation.publishedFigures ?? "REGIONS"],
+    figures: PublishedFigures[consultation.publishedFigures ?? "TOTALS"],
     // There were no figures to see before the close.
     hasRegionalPreview: consultation.hasRegionalPreview === true && isClosed(consultation),
     consultation,

@@ -1,4 +1,5 @@
 import type { EntityManager } from "typeorm";
+import { requireVersion } from "../../domain/require-seen.js";
 import type { Transactions } from "../../event-log/transactions.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireDistinct, requireId, requireText } from "../../platform/graphql/input.js";
@@ -10,7 +11,7 @@ import { refuseInput } from "../../domain/refusals.js";
 import { Consultation, ConsultationState } from "./consultation.entity.js";
 import { ThemesFiledEvent } from "./consultation.events.js";
 import { MAX_THEMES } from "../../domain/conference/checks/consultation.rules.js";
-import { publishStep, requireVersion } from "./consultation.service.js";
+import { publishStep } from "./consultation.service.js";
 import { lockAsSecretariat, requireState } from "./lock-consultation.js";
 import { BUREAUS } from "./record-bureaus.js";
 import { countByRegion, themeGroups } from "./theme-groups.rules.js";
@@ -29,7 +30,7 @@ export class ThemeService {
       const { consultation } = access;
       const { id: consultationId } = consultation;
       requireState(access, ConsultationState.CLOSED);
-      requireVersion(consultation, expectedVersion);
+      requireVersion(expectedVersion, consultation.version, [consultation]);
       const bureaus = await bureausOf(tx, consultation);
       const themes = requireThemes(input.themes, bureaus);
       await tx.delete(Theme, { consultationId });

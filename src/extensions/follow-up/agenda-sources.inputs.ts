@@ -13,8 +13,11 @@ export class SetAgendaItemSourcesInput {
   })
   expectedVersion!: number;
 
-  @Field(() => [ID], { description: "The published themes. They replace the earlier ones; the list may be empty." })
-  themeIds!: string[];
+  @Field(() => [ID], {
+    nullable: true,
+    description: "The published themes. They replace the earlier ones. If omitted, these stay.",
+  })
+  themeIds?: string[] | null;
 
   @Field(() => [ID], {
     nullable: true,

@@ -1,6 +1,7 @@
 import { type EntityManager, In } from "typeorm";
+import { requireVersion } from "../../domain/require-seen.js";
 import type { Transactions } from "../../event-log/transactions.js";
-import { NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireDistinct, requireId } from "../../platform/graphql/input.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Consultation } from "../consultation/consultation.entity.js";
@@ -21,7 +22,7 @@ export class AgendaSourcesService {
   /** Sets where an agenda item comes from. This is a change of the agenda. */
   set(viewer: Viewer, input: SetAgendaItemSourcesInput): Promise<AgendaItem> {
     const agendaItemId = requireId(input.agendaItemId);
-    const themeIds = input.themeIds.map(requireId);
+    const themeIds = input.themeIds?.map(requireId) ?? [];
     const conclusionIds = input.conclusionIds?.map(requireId) ?? null;
     requireDistinct("themeIds", themeIds, "Name each theme only once.");
     requireDistinct("conclusionIds", conclusionIds ?? [], "Name each conclusion only once.");
@@ -30,9 +31,9 @@ export class AgendaSourcesService {
       requireChair(admission, "Setting the sources of an agenda item");
       requireNotOver(roundTable);
       const { id: roundTableId, agendaVersion } = roundTable;
-      if (input.expectedVersion !== agendaVersion) refuse(new StaleVersion(agendaVersion), [{ id: roundTableId }]);
+      requireVersion(input.expectedVersion, agendaVersion, [{ id: roundTableId }]);
       if ((await countShownThemes(tx, roundTable, themeIds)) < themeIds.length) refuse(new NotFound());
-      await tx.delete(AgendaSource, { agendaItemId });
+      if (input.themeIds) await tx.delete(AgendaSource, { agendaItemId });
       if (themeIds.length > 0)
         await tx.insert(
           AgendaSource,

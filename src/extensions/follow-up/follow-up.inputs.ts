@@ -21,7 +21,7 @@ export class PlanActionInput {
   dueOn?: string | null;
 }
 
-@InputType({ description: "Input for changing an action. It replaces all three values." })
+@InputType({ description: "Input for changing an action. An omitted field keeps its value, and null removes it." })
 export class ChangeActionInput {
   @Field(() => ID, { description: "The action." })
   actionId!: string;
@@ -32,8 +32,8 @@ export class ChangeActionInput {
   })
   expectedVersion!: number;
 
-  @Field(() => String, TEXT)
-  text!: string;
+  @Field(() => String, { ...TEXT, nullable: true })
+  text?: string | null;
 
   @Field(() => String, AGENCY)
   agency?: string | null;

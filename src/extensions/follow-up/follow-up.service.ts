@@ -1,6 +1,7 @@
 import type { EntityManager } from "typeorm";
+import { requireVersion } from "../../domain/require-seen.js";
 import type { Transactions } from "../../event-log/transactions.js";
-import { InvalidState, NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
+import { InvalidState, NotFound } from "../../platform/graphql/domain-errors.js";
 import { joinKey } from "../../platform/graphql/context.js";
 import { requireId, requireText } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
@@ -61,13 +62,17 @@ export class FollowUpService {
 
   /** Changes an action of the viewer's country. A retry changes nothing. */
   change(viewer: Viewer, { actionId, expectedVersion, ...input }: ChangeActionInput): Promise<Action> {
-    const values = requireValues(input);
     return this.transactions.run(viewer, async (tx) => {
       const action = await lockAction(tx, viewer, actionId);
       const { id, version, text, agency, dueOn } = action;
+      const values = requireValues({
+        text: input.text ?? text,
+        agency: input.agency === undefined ? agency : input.agency,
+        dueOn: input.dueOn === undefined ? dueOn : input.dueOn,
+      });
       if (text === values.text && agency === values.agency && dueOn === values.dueOn) return action;
       // With the action in `objects`, the client can show the words of the colleague.
-      if (version !== expectedVersion) refuse(new StaleVersion(version), [action]);
+      requireVersion(expectedVersion, version, [action]);
       await tx.update(Action, { id }, { ...values, version: version + 1 });
       return tx.findOneByOrFail(Action, { id });
     });

@@ -12,14 +12,13 @@ export interface Scope {
   /** Those where the viewer is not an observer, and so reads all comments. */
   readonly memberOfIds: readonly string[];
   readonly conclusionIds: readonly string[];
-  readonly withTopics: boolean;
 }
 
 /** Returns what has all terms, by kind and then the newest first. `locale`: the language whose paragraphs are preferred. */
 export function findMatches(
   tx: EntityManager,
   terms: readonly Term[],
-  { roundTableIds, memberOfIds, conclusionIds, withTopics }: Scope,
+  { roundTableIds, memberOfIds, conclusionIds }: Scope,
   locale: Locale | null,
 ): Promise<Match[]> {
   const queries = terms.map(({ query }) => query);
@@ -32,7 +31,6 @@ export function findMatches(
     locale,
     terms.map(({ symbol }) => symbol),
     terms.map(({ proposerId }) => proposerId),
-    withTopics,
   ]);
 }
 
@@ -165,7 +163,7 @@ const FIND = `
          AND NOT (r.title_translations ? lower(t.locale) AND (NOT t.is_by_machine OR NOT EXISTS (
            SELECT FROM translation typed WHERE (typed.subject_id, typed.locale) = (r.id, t.locale) AND NOT typed.is_by_machine)))
      ) m JOIN idea_topic USING (id)
-     WHERE $9 AND round_table_id = ANY($3::uuid[]) AND NOT is_removed ORDER BY id, ${WANTED_FIRST}))
+     WHERE round_table_id = ANY($3::uuid[]) AND NOT is_removed ORDER BY id, ${WANTED_FIRST}))
 
   SELECT kind, id, locale, paragraph_id AS "paragraphId", total::int FROM (
     SELECT *, count(*) OVER (PARTITION BY kind) AS total, row_number() OVER (PARTITION BY kind ORDER BY id DESC) AS place FROM found

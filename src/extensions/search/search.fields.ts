@@ -49,38 +49,29 @@ export class SearchResolver {
   @Query(() => Search, {
     nullable: true,
     description:
-      "Searches what the viewer may read of a conference, and the conclusions of earlier ones; null if the viewer does not take part. A result has all words, in any order. Capitals, accents, endings, hyphens, usual variants of spelling and attached Arabic particles do not matter, and a word of four letters or more also finds longer ones. A symbol, or parts of it such as AFR/R.6, finds the text and its amendments. Names of authors are not searched.",
+      "Searches what the viewer may read of a conference, and the conclusions of earlier ones; null if the viewer does not take part. A result has all words, in any order. Capitals, accents, endings, hyphens, usual variants of spelling and attached Arabic particles do not matter, and a word of four letters or more also finds longer ones. A symbol, or parts of it such as AFR/R.6, finds the text and its amendments. The name of a delegation, in any language, finds the texts and amendments that it proposed. Names of authors are not searched.",
   })
   async search(
     @Arg("conferenceId", () => ID, { description: "The conference." }) id: string,
     @Arg("text", () => String, { description: `Up to ${MAX_WORDS} words and ${MAX_LENGTH} characters.` }) text: string,
     @Arg("locale", () => Locale, { nullable: true, description: "The language to prefer for excerpts." })
     locale: Locale | null,
-    @Arg("withProposers", () => Boolean, {
-      defaultValue: false,
-      description:
-        "Whether the name of a delegation, in any language, also finds the texts and amendments that it proposed.",
-    })
-    withProposers: boolean,
-    @Arg("withTopics", () => Boolean, { defaultValue: false, description: "Whether to add the topics of breakouts." })
-    withTopics: boolean,
     @Ctx() context: Context,
   ): Promise<Search | null> {
     const search = requireSearch(text);
     const conferenceId = id.toLowerCase();
     if (!isUuid(id) || !mayRead(await participationIn(context, conferenceId))) return null;
-    const scope = { ...(await scopeOf(context, conferenceId)), withTopics };
-    const words = readSearch(search, withProposers ? await context.load(delegationsOfConference, conferenceId) : []);
-    const kinds = KINDS.filter((kind) => withTopics || kind !== SearchKind.TOPIC);
+    const scope = await scopeOf(context, conferenceId);
+    const words = readSearch(search, await context.load(delegationsOfConference, conferenceId));
     return context.reader.read(async (tx) => {
       const terms = await termsOf(tx, words);
-      return { kinds, terms, matches: terms.length === 0 ? [] : await findMatches(tx, terms, scope, locale ?? null) };
+      return { terms, matches: terms.length === 0 ? [] : await findMatches(tx, terms, scope, locale ?? null) };
     });
   }
 
   @FieldResolver(() => [SearchCount], { description: "The number of results for each kind, also if it is 0." })
-  counts(@Root() { kinds, matches }: Search): SearchCount[] {
-    return kinds.map((kind) => ({ kind, count: matches.find((match) => match.kind === kind)?.total ?? 0 }));
+  counts(@Root() { matches }: Search): SearchCount[] {
+    return KINDS.map((kind) => ({ kind, count: matches.find((match) => match.kind === kind)?.total ?? 0 }));
   }
 
   @FieldResolver(() => SearchHitConnection, {
@@ -161,7 +152,7 @@ export function requireSearch(value: string): string {
   return text;
 }
 
-async function scopeOf(context: Context, conferenceId: string): Promise<Omit<Scope, "withTopics">> {
+async function scopeOf(context: Context, conferenceId: string): Promise<Scope> {
   const roundTableIds = (await admittedRoundTables(context, conferenceId)).map(({ id }) => id);
   const roles = await Promise.all(roundTableIds.map((id) => viewerRoleIn(context, id)));
   const conclusions = await Promise.all(

@@ -25,7 +25,7 @@ registerEnumType(SearchKind, {
         "A published conclusion of an earlier conference of the series, or of this one if the viewer is not admitted to its plenary.",
     },
     TOPIC: {
-      description: "A topic of a breakout, by its title in all languages. Only a search `withTopics` has this kind.",
+      description: "A topic of a breakout, by its title in all languages. ",
     },
   },
 });
@@ -102,7 +102,6 @@ export interface Match {
 @ObjectType({ description: "The results of a search." })
 @guard(inherited)
 export class Search {
-  kinds!: readonly SearchKind[];
   terms!: readonly Term[];
   matches!: readonly Match[];
 }

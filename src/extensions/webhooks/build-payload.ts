@@ -1,4 +1,5 @@
 import type { EntityManager } from "typeorm";
+import { shownExplanation, shownOutcome } from "../../domain/ballot/decisions/decision.rules.js";
 import type { Payload } from "../../event-log/declared-event.js";
 import { Ballot } from "../../domain/ballot/ballot.entity.js";
 import { Decision } from "../../domain/ballot/decisions/decision.entity.js";
@@ -74,5 +75,5 @@ function ballotOf(ballot: Ballot): object {
 
 async function readDecision(tx: EntityManager, ballotId: string): Promise<object> {
   const decision = await tx.findOneByOrFail(Decision, { ballotId });
-  return { outcome: decision.outcome, tally: tallyOf(decision), explanation: decision.explanation };
+  return { outcome: shownOutcome(decision), tally: tallyOf(decision), explanation: shownExplanation(decision) };
 }

@@ -25,3 +25,13 @@ export function requireTranslations(
   );
   return Object.fromEntries(given.map(({ locale, text }) => [languageTag(locale), requireText(field, text, maximum)]));
 }
+
+/** Returns the translations of a title after a change. If the request leaves them out, they stay. */
+export function keptTranslations(
+  sent: readonly TranslationInput[] | null | undefined,
+  earlier: { readonly titleTranslations: Translations } | null,
+): Translations {
+  return sent === undefined && earlier
+    ? earlier.titleTranslations
+    : requireTranslations("titleTranslations", sent, 300);
+}

@@ -48,13 +48,20 @@ function replayPresence(sheet: Sheet, ballot: BallotRow, decision: DecisionRow, 
   const { compare, none } = bound(sheet);
   // Delegations that took part and then left count as present, but their mark says that they were not checked in.
   const participants = decision.countingVersion === 1 ? new Set<string>() : participantsOf(ballot);
+  const eligible = new Set(ballot.roll.map((row) => row.delegation));
+  const eligibleAtOpen = new Set(ballot.roll.flatMap((row) => (row.admittedAt === null ? row.delegation : [])));
+  // A ballot that was open during an upgrade has the count of its opening by the earlier rule.
+  const markedAtOpen = ballot.roll.filter((row) => row.presentAtOpen).length;
+  const countsAll = { presentAtOpen: ballot.presentAtOpen > markedAtOpen, presentAtClose: false };
   const moments = [
     { name: "opening", at: ballot.openedAt, count: ballot.presentAtOpen, mark: "presentAtOpen" },
     { name: "close", at: decision.decidedAt, count: decision.presentAtClose, mark: "presentAtClose" },
   ] as const;
   for (const { name, at, count, mark } of moments) {
     const states = new Map(seats.map((seat) => [seat.delegation, presenceAt(seat, at)]));
-    const values = [...states].map(([delegation, state]): Presence =>
+    const voters = mark === "presentAtOpen" ? eligibleAtOpen : eligible;
+    const counting = [...states].filter(([one]) => decision.countingVersion < 3 || countsAll[mark] || voters.has(one));
+    const values = counting.map(([delegation, state]): Presence =>
       mark === "presentAtClose" && participants.has(delegation) ? "PRESENT" : state,
     );
     const least = values.filter((state) => state === "PRESENT").length;

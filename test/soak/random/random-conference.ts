@@ -6,6 +6,7 @@ import { AnnulmentService } from "../../../src/domain/ballot/procedure/annulment
 import { BallotOpeningService } from "../../../src/domain/ballot/opening/ballot-opening.service.js";
 import { VotingService } from "../../../src/domain/ballot/votes/voting.service.js";
 import { BallotClosingService } from "../../../src/domain/ballot/decisions/ballot-closing.service.js";
+import { DeadlineWatch } from "../../../src/domain/ballot/schedule/deadline-watch.js";
 import { ConsensusService } from "../../../src/domain/ballot/procedure/consensus.service.js";
 import { VoteIntentionService } from "../../../src/domain/ballot/procedure/vote-intention.service.js";
 import { ReadInVoteService } from "../../../src/domain/ballot/procedure/read-in-vote.service.js";
@@ -37,7 +38,10 @@ const MAJORITIES = ["CONSENSUS", "SIMPLE", "TWO_THIRDS", "ABSOLUTE_OF_MEMBERS", 
 /** Creates all services of a round table in the same way as the server. */
 export function createServices({ database, transactions, keys, keyStore }: Infrastructure) {
   const sealing = new SealingService(transactions, keyStore, () => undefined, false);
-  const [closing, roll] = [new BallotClosingService(transactions, sealing), new RollCallVoteService(transactions)];
+  const [closing, roll] = [
+    new BallotClosingService(transactions, sealing, new DeadlineWatch(transactions, sealing, 1_000)),
+    new RollCallVoteService(transactions),
+  ];
   return {
     closing,
     roll,

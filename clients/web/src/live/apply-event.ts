@@ -16,7 +16,10 @@ const TURNOUT = fragment("Ballot", "id turnout { voted eligible present }");
 const TALLY = fragment("Ballot", "id tally { for against abstain }");
 const CALLS = fragment("Ballot", "id calledDelegations { number calledAt delegation { id } }");
 const VOTER = fragment("EligibleDelegation", "id hasVoted vote { choice }");
-const QUORUM = fragment("RoundTable", "id presentCount quorum { baseCount requiredCount presentCount margin isMet }");
+const QUORUM = fragment(
+  "RoundTable",
+  "id presentCount quorum { baseCount requiredCount presentCount withoutVoteCount margin isMet }",
+);
 const SEATS = fragment("RoundTable", "id seats { id delegation { id } }");
 const SEAT = fragment("Seat", "id isPresent");
 const ITEM = fragment("AgendaItem", "id state");
@@ -40,7 +43,8 @@ export function applyEvent(cache: Cache, event: RoundTableEvent & Dropped, round
   if (event.__typename === "RoundTableClosedEvent") endDiscussion(cache, roundTable);
   if ("attendanceCall" in event) updatePresence(cache, roundTable, event);
   if ("quorum" in event && event.quorum) {
-    const { presentCount } = "presentCount" in event ? event : event.quorum;
+    const { presentCount: withVote, withoutVoteCount } = event.quorum;
+    const presentCount = "presentCount" in event ? event.presentCount : withVote + withoutVoteCount;
     cache.writeFragment(QUORUM, { ...roundTable, presentCount, quorum: event.quorum });
   }
   if ("presidingOfficer" in event) cache.link(roundTable, "presidingOfficer", event.presidingOfficer);

@@ -35,8 +35,8 @@ const createGraphcache = (onResponse: (cache: Cache) => void): Exchange =>
       },
       Recommendation: {
         // Events about new texts have only the original title, because nobody has translated it yet.
-        correctedTitle: (_parent, args, cache, { parentKey }) =>
-          (cache.resolve(parentKey, "correctedTitle", args) ?? cache.resolve(parentKey, "title")) as string | undefined,
+        title: (_parent, args, cache, { parentKey }) =>
+          (cache.resolve(parentKey, "title", args) ?? cache.resolve(parentKey, "title")) as string | undefined,
       },
     },
     updates: {

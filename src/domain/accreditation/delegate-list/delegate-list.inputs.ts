@@ -1,4 +1,5 @@
 import { Field, ID, InputType, Int } from "type-graphql";
+import { Locale } from "../../../platform/graphql/locale.js";
 import { DelegateFunction } from "../../conference/delegations/delegate.entity.js";
 import { ColumnContent } from "./delegate-list.enums.js";
 
@@ -18,6 +19,15 @@ export class FunctionAnswerInput {
 
   @Field(() => DelegateFunction, { nullable: true, description: "The function. Null: leave these people out." })
   function?: DelegateFunction | null;
+}
+
+@InputType({ description: "The answer to the question which language a text in a list of delegates means." })
+export class LanguageAnswerInput {
+  @Field(() => String, { description: "The text in the list." })
+  text!: string;
+
+  @Field(() => Locale, { nullable: true, description: "The language of mails. Null: none of the four." })
+  language?: Locale | null;
 }
 
 @InputType({ description: "The answer to the question which delegation a text in a list of delegates means." })
@@ -61,6 +71,9 @@ export class ReadDelegateListInput {
 
   @Field(() => [FunctionAnswerInput], { defaultValue: [], description: "Which functions the texts mean." })
   functions!: FunctionAnswerInput[];
+
+  @Field(() => [LanguageAnswerInput], { defaultValue: [], description: "Which languages the texts mean." })
+  languages!: LanguageAnswerInput[];
 
   @Field(() => [CountryAnswerInput], { defaultValue: [], description: "Which delegations the texts mean." })
   countries!: CountryAnswerInput[];

@@ -62,6 +62,7 @@ function answersIn(input: ReadDelegateListInput): ListAnswers {
     sheets: input.sheets ?? null,
     columns: new Map(input.columns.map(({ column, content }) => [column, content])),
     functions: new Map(input.functions.map((answer) => [answer.text, answer.function ?? null])),
+    languages: new Map(input.languages.map((answer) => [answer.text, answer.language ?? null])),
     countries: new Map(input.countries.map(({ text, country }) => [text, country ?? null])),
     countryFromAbove: input.countryFromAbove ?? null,
   };

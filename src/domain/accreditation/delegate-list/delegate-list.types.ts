@@ -137,6 +137,10 @@ export class UnknownFunction {
   }
 }
 
+@ObjectType({ description: "A text in the column of languages that names none of the four, beside an e-mail address." })
+@guard(inherited)
+export class UnknownLanguage extends UnknownFunction {}
+
 @ObjectType({ description: "A text in a list of delegates that does not name exactly one delegation." })
 @guard(inherited)
 export class UnknownCountry {
@@ -186,6 +190,9 @@ export class DelegateList {
   @Field(() => [UnknownFunction], { description: "Questions. Answer them in `functions`." })
   unknownFunctions: UnknownFunction[];
 
+  @Field(() => [UnknownLanguage], { description: "Questions. Answer them in `languages`." })
+  unknownLanguages: UnknownLanguage[];
+
   @Field(() => [UnknownCountry], { description: "Questions. Answer them in `countries`." })
   unknownCountries: UnknownCountry[];
 
@@ -204,6 +211,7 @@ export class DelegateList {
     this.columns = columns.map((column) => new DelegateListColumn(column));
     this.people = people?.people.map((person) => new ListedDelegate(person)) ?? [];
     this.unknownFunctions = people?.unknownFunctions.map((term) => new UnknownFunction(term)) ?? [];
+    this.unknownLanguages = people?.unknownLanguages.map((term) => new UnknownLanguage(term)) ?? [];
     this.unknownCountries =
       people?.unknownCountries.map(
         (term) =>

@@ -11,6 +11,8 @@ export interface TermAnswers {
   readonly functions: ReadonlyMap<string, FunctionName | null>;
   /** Codes or names of organisations. */
   readonly countries: ReadonlyMap<string, string | null>;
+  /** Null: mails are in the usual language. */
+  readonly languages: ReadonlyMap<string, Locale | null>;
   /** Whether an empty country means the country of the line above, as in merged cells. Null: not answered. */
   readonly countryFromAbove: boolean | null;
 }
@@ -52,6 +54,7 @@ export interface ListedPeople<Delegation> {
   readonly people: readonly ListedPerson[];
   /** People without a function have the text "". */
   readonly unknownFunctions: readonly UnknownTerm[];
+  readonly unknownLanguages: readonly UnknownTerm[];
   /** `candidates`: the delegations that the text can mean; none if it can be any. */
   readonly unknownCountries: readonly (UnknownTerm & { readonly candidates: readonly Delegation[] })[];
   /** Lines without a country, if the user must say what that means. */
@@ -74,6 +77,7 @@ export function readPeople<Delegation extends Nameable>(
   return {
     people: reader.people,
     unknownFunctions: reader.functions.unknown(),
+    unknownLanguages: reader.languages.unknown(),
     unknownCountries: reader.countries
       .unknown()
       .map((term) => ({ ...term, candidates: reader.doubtful.has(term.text) ? [] : search.find(term.text).found })),
@@ -96,6 +100,7 @@ class PeopleReader {
   readonly doubtful = new Set<string>();
   readonly functions: UnknownTerms<FunctionName | null>;
   readonly countries: UnknownTerms<string | null>;
+  readonly languages: UnknownTerms<Locale | null>;
 
   constructor(
     private readonly answers: TermAnswers,
@@ -103,6 +108,7 @@ class PeopleReader {
   ) {
     this.functions = new UnknownTerms(answers.functions);
     this.countries = new UnknownTerms(answers.countries);
+    this.languages = new UnknownTerms(answers.languages);
   }
 
   /** Adds the people of a section, and returns the numbers of its lines that name nobody. */
@@ -159,10 +165,23 @@ class PeopleReader {
         }
       }
       if (country === null || place === null) continue;
-      const contact = contactIn(row, columns);
+      const contact = this.contactIn(row, columns, name);
       this.people.push({ number, sheet, name, country: country ?? null, function: place ?? null, ...contact });
     }
     return linesWithoutName;
+  }
+
+  /** Only a person with an address gets mails, and so needs a language. */
+  private contactIn(
+    row: TableRow,
+    columns: readonly ListColumn[],
+    name: string,
+  ): Pick<ListedPerson, "email" | "language"> {
+    const [[address], [text]] = [cellsWith("EMAIL", columns, row), cellsWith("LANGUAGE", columns, row)];
+    const email = address && (address.includes("@") || !isPlaceholder(address)) ? address : null;
+    const known = text ? languageOf(text) : null;
+    if (known || !email || !text || isPlaceholder(text)) return { email, language: known };
+    return { email, language: this.languages.answerFor(oneLine(text), row.number, name) ?? null };
   }
 
   /** The name of a sheet is the country of its people if no line names one. A title with another country is a question. */
@@ -222,14 +241,6 @@ function nameIn(row: TableRow, columns: readonly ListColumn[]): string {
   const parts = first && last ? [first, last] : [first ?? name, last ?? (first ? name : undefined)];
   // A line break stays, because it can separate two people. The enrolment refuses such a name.
   return parts.filter(Boolean).join(" ");
-}
-
-function contactIn(row: TableRow, columns: readonly ListColumn[]): Pick<ListedPerson, "email" | "language"> {
-  const [[email], [language]] = [cellsWith("EMAIL", columns, row), cellsWith("LANGUAGE", columns, row)];
-  return {
-    email: email && (email.includes("@") || !isPlaceholder(email)) ? email : null,
-    language: language ? languageOf(language) : null,
-  };
 }
 
 const SAMPLE_NAMES = 5;

@@ -1,9 +1,9 @@
 import type { Transaction } from "../../../event-log/transactions.js";
-import { refuse } from "../../../platform/kernel/refusal.js";
 import type { Recommendation } from "../../recommendation/recommendation.entity.js";
 import type { RoundTableAccess } from "../../round-table/access.js";
 import { QuorumNotMet } from "../../round-table/round-table.errors.js";
 import { BallotMode, Outcome } from "../ballot.enums.js";
+import { refuseQuorum } from "../eligibility/entitled-delegations.js";
 import { closeBallot } from "./close-ballot.js";
 import { createBallot } from "../opening/create-ballot.js";
 import { Decision } from "./decision.entity.js";
@@ -31,6 +31,7 @@ export async function adoptByConsensus(
   const { ballot } = await createBallot(tx, access, recommendation, request, null);
   await closeBallot(tx, ballot, access.admission.participationId, null);
   const { outcome, presentAtClose, quorum, quorumBase } = await tx.findOneByOrFail(Decision, { ballotId });
-  if (outcome !== Outcome.ADOPTED) refuse(new QuorumNotMet(presentAtClose, quorum, quorumBase!));
+  if (outcome !== Outcome.ADOPTED)
+    await refuseQuorum(tx, ballot.roundTableId, new QuorumNotMet(presentAtClose, quorum, quorumBase!));
   await declareDecision(tx, ballot);
 }

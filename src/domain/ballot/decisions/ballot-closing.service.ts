@@ -1,4 +1,3 @@
-import { queryPrepared } from "../../../platform/database/prepared-statements.js";
 import type { Transaction, Transactions } from "../../../event-log/transactions.js";
 import { requireText } from "../../../platform/graphql/input.js";
 import { RuleSet } from "../../conference/rule-sets/rule-set.entity.js";
@@ -20,6 +19,7 @@ import {
   requireBeforeClose,
   withLockedBallotAsChair,
 } from "../lock-ballot.js";
+import { DeadlineWatch } from "../schedule/deadline-watch.js";
 import { closeBallot } from "./close-ballot.js";
 import { Decision } from "./decision.entity.js";
 import { declareDecision } from "./declare-decision.js";
@@ -42,6 +42,7 @@ export class BallotClosingService {
   constructor(
     private readonly transactions: Transactions,
     private readonly secrecy: SealingService,
+    private readonly deadlines: DeadlineWatch,
   ) {}
 
   /** Starts the countdown. The ballot accepts votes until it ends by the database clock. Then `closeDue()` runs. */
@@ -189,21 +190,14 @@ export class BallotClosingService {
   }
 
   /** Closes all ballots whose scheduled close has passed. Returns their number. Several servers may do this at once. */
-  async closeDue(): Promise<number> {
-    const due: { id: string }[] = await this.transactions.read((tx) =>
-      queryPrepared(
-        tx,
-        "due_ballots",
-        `SELECT id FROM ballot b WHERE closed_at IS NULL AND closes_at <= clock_timestamp()
-           AND NOT EXISTS (SELECT FROM ballot_seal s WHERE s.ballot_id = b.id AND s.fault <> 'KEY_MISSING')
-         ORDER BY closes_at LIMIT 200`,
-        [],
-      ),
-    );
+  closeDue(): Promise<number> {
+    return this.deadlines.check((ids) => this.closeAll(ids));
+  }
+
+  private async closeAll(ids: readonly string[]): Promise<number> {
     let closed = 0;
     const failures: unknown[] = [];
-    for (const { id } of due) {
-      if (this.secrecy.missingKeys.includes(id)) continue; // a server with the key closes it
+    for (const id of ids) {
       const closing = this.transactions.run(null, async (tx) => {
         const ballot = await lockBallot(tx, id);
         // The ballot may have been extended while this transaction waited for the lock.

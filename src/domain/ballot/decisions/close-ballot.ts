@@ -107,7 +107,7 @@ async function writeDecision(
 }
 
 /** The version of the rules for presence and threshold; see `Decision.countingVersion`. */
-const COUNTING_VERSION = 2;
+const COUNTING_VERSION = 3;
 
 /** Withheld counts are not stored, so that nobody can read them from the database. */
 const WITHHELD = { votesFor: null, votesAgainst: null, abstentions: null, threshold: null, margin: null };
@@ -129,7 +129,7 @@ function citationOf({ title, version, citation, rules }: RuleSet, majority: Majo
 
 /**
  * Records which delegations are checked in. Returns the quorum base and how many delegations count as present: those
- * that are checked in, and those that took part in the ballot and left before the close.
+ * on the list of the ballot that are checked in, and those that took part in the ballot and left before the close.
  */
 async function recordPresenceAtClose(
   tx: EntityManager,
@@ -143,11 +143,11 @@ async function recordPresenceAtClose(
   // The base is counted again, because decisions on credentials may have changed it since the opening.
   const [row]: { base: number; present: number; eligible: number }[] = await tx.query(
     `SELECT count(*) FILTER (WHERE ${OF_QUORUM_BASE})::int AS base,
-            count(*) FILTER (WHERE ${OF_QUORUM_BASE} AND p.present)::int AS present,
+            count(*) FILTER (WHERE ${OF_QUORUM_BASE} AND e.ballot_id IS NOT NULL AND p.present)::int AS present,
             count(*) FILTER (WHERE e.ballot_id IS NOT NULL AND p.present)::int AS eligible
      FROM seat s JOIN delegation d ON d.id = s.delegation_id JOIN rule_set r ON r.id = $2
      LEFT JOIN ballot_eligibility e ON e.ballot_id = $3 AND e.delegation_id = d.id
-     CROSS JOIN LATERAL (SELECT coalesce(e.present_at_close, ${PRESENT_SEAT}) OR ${TOOK_PART} AS present) p
+     CROSS JOIN LATERAL (SELECT e.present_at_close OR ${TOOK_PART} AS present) p
      WHERE s.round_table_id = $1 AND s.ended_at IS NULL`,
     [ballot.roundTableId, ballot.ruleSetId, ballot.id],
   );

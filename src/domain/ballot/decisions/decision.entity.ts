@@ -107,7 +107,6 @@ export class Decision {
   @Column({ type: "integer", nullable: true })
   margin!: number | null;
 
-  @Field(() => String, { description: "An explanation of the decision in one or two sentences (English)." })
   @Column({ type: "text" })
   explanation!: string;
 
@@ -117,7 +116,7 @@ export class Decision {
 
   /**
    * 1: only delegations that were checked in at the close counted as present, and the threshold was calculated from the
-   * votes against. 2: the current rules.
+   * votes against. 2: delegations that were not eligible counted as present too. 3: the current rules.
    */
   @Column({ type: "smallint", default: 2 })
   countingVersion!: number;

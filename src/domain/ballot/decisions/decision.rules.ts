@@ -15,7 +15,7 @@ export interface DecisionInput {
   readonly quorumBase: number;
   readonly eligible: number;
   readonly presentAtOpen: number;
-  /** How many delegations of the quorum base count as present: they are checked in or took part in the ballot. */
+  /** How many delegations of the quorum base count as present: they are eligible, and are checked in or took part. */
   readonly presentAtClose: number;
   /** How many eligible delegations count as present. */
   readonly eligiblePresent: number;
@@ -79,7 +79,21 @@ export function withoutCounts(
   return { outcome, quorum, explanation: `${VERDICT[outcome]}: ${turnout} ${presence}${again}` };
 }
 
+/** Proofs and the audit trail have a failed consensus as NOT_ADOPTED, although an objection rejects nothing. */
+export function shownOutcome({ outcome, objections }: StoredOutcome): Outcome {
+  return outcome === Outcome.NOT_ADOPTED && objections > 0 ? Outcome.NO_CONSENSUS : outcome;
+}
+
+/** Returns the stored explanation, beginning with the words for `shownOutcome()`. */
+export function shownExplanation(decision: StoredOutcome & Pick<Verdict, "explanation">): string {
+  const { outcome, explanation } = decision;
+  return explanation.replace(new RegExp(`^${VERDICT[outcome]}`), VERDICT[shownOutcome(decision)]);
+}
+
+type StoredOutcome = { readonly outcome: Outcome; readonly objections: number };
+
 const VERDICT: Record<Outcome, string> = {
+  [Outcome.NO_CONSENSUS]: "No consensus",
   [Outcome.ADOPTED]: "Adopted",
   [Outcome.NOT_ADOPTED]: "Not adopted",
   [Outcome.NO_QUORUM]: "No decision",

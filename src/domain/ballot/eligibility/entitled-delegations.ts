@@ -1,8 +1,10 @@
 import type { EntityManager } from "typeorm";
+import { refuse } from "../../../platform/kernel/refusal.js";
 import { ENTITLED_DELEGATION } from "../../conference/delegations/delegation.policy.js";
 import { refuseState } from "../../refusals.js";
 import { PRESENT_SEAT } from "../../round-table/quorum-status.js";
 import type { RoundTable } from "../../round-table/round-table.entity.js";
+import { QuorumNotMet } from "../../round-table/round-table.errors.js";
 
 export interface SeatedMember {
   readonly id: string;
@@ -20,19 +22,38 @@ const MOST_NAMES = 10;
  * those with pending credentials, which every participant of the conference may know.
  */
 export async function requireEntitledDelegations(tx: EntityManager, roundTable: RoundTable): Promise<SeatedMember[]> {
-  const members: SeatedMember[] = await tx.query(
-    `SELECT d.id, d.country_names ->> 'en' AS name, ${PRESENT_SEAT} AS present,
-            ${ENTITLED_DELEGATION} AS "isEntitled", d.credentials = 'PENDING' AS "isPending"
-     FROM seat s JOIN delegation d ON d.id = s.delegation_id
-     WHERE s.round_table_id = $1 AND s.ended_at IS NULL AND d.kind = 'MEMBER' ORDER BY d.position`,
-    [roundTable.id],
-  );
+  const members = await readMembers(tx, roundTable.id);
   const entitled = members.filter(({ isEntitled }) => isEntitled);
   if (entitled.length > 0) return entitled;
   const pending = members.filter(({ isPending }) => isPending);
   const cause = members.length === 0 ? "No member delegation has a seat." : causeOf(pending);
   const message = `No delegation may vote at this round table, so nothing can be decided. ${cause}`;
   return refuseState("NO_ELIGIBLE_DELEGATION", roundTable, message, pending);
+}
+
+/** Throws the error with the delegations that do not count for the quorum because their credentials are pending. */
+export async function refuseQuorum(
+  tx: EntityManager,
+  roundTableId: string,
+  error: QuorumNotMet,
+  objects: readonly { readonly id: string }[] = [],
+): Promise<never> {
+  const members = await readMembers(tx, roundTableId);
+  const pending = members.filter(({ isPending }) => isPending).sort((a, b) => Number(b.present) - Number(a.present));
+  if (pending.length > 0) error.message += ` Only delegations that may vote count. ${causeOf(pending)}`;
+  else if (members.some(({ present, isEntitled }) => present && !isEntitled))
+    error.message += " Those with rejected credentials or suspended voting rights do not count.";
+  return refuse(error, [...objects, ...pending]);
+}
+
+function readMembers(tx: EntityManager, roundTableId: string): Promise<SeatedMember[]> {
+  return tx.query(
+    `SELECT d.id, d.country_names ->> 'en' AS name, ${PRESENT_SEAT} AS present,
+            ${ENTITLED_DELEGATION} AS "isEntitled", d.credentials = 'PENDING' AS "isPending"
+     FROM seat s JOIN delegation d ON d.id = s.delegation_id
+     WHERE s.round_table_id = $1 AND s.ended_at IS NULL AND d.kind = 'MEMBER' ORDER BY d.position`,
+    [roundTableId],
+  );
 }
 
 function causeOf(pending: readonly SeatedMember[]): string {

@@ -3,9 +3,12 @@ import { requireId, requireText } from "../../../platform/graphql/input.js";
 import { requireTranslations } from "../../../platform/graphql/translations.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
+import { openingWordingGuard } from "../../recommendation/amendments/amendment-guards.js";
+import { Amendment } from "../../recommendation/amendments/amendment.entity.js";
 import { Recommendation } from "../../recommendation/recommendation.entity.js";
-import { requireSeenVersion } from "../../recommendation/versions/require-seen-version.js";
+import { openingGuard } from "../../recommendation/versions/version-guards.js";
 import { refuseInput } from "../../refusals.js";
+import { requireSeen } from "../../require-seen.js";
 import { lockRow, requireChair, requireOpen } from "../../round-table/access.js";
 import type { OpenBallotInput } from "../ballot.inputs.js";
 import { Motion } from "../motion.types.js";
@@ -54,7 +57,11 @@ export class BallotOpeningService {
     const { row: recommendation, ...access } = await lockRow(tx, viewer, Recommendation, recommendationId, "write");
     requireChair(access.admission, "Opening a ballot");
     requireOpen(access.roundTable);
-    requireSeenVersion(recommendation, input.expectedVersion);
+    const amendment = amendmentId && (await tx.findOneBy(Amendment, { id: amendmentId, recommendationId }));
+    requireSeen(
+      await openingGuard(tx, recommendation, input.expectedVersion, access.admission.participationId),
+      ...(amendment ? [await openingWordingGuard(tx, amendment, input.wordingHash)] : []),
+    );
     const moved = motion && { kind: motion.kind, asSubject: () => motionAsSubject(tx, recommendation, motion) };
     const request = { ...input, amendmentId, firstCalledId, question, motion: moved, id: uuidv7() };
     return createBallot(tx, access, recommendation, request, this.secrecy);

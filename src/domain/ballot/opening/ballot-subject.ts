@@ -10,8 +10,11 @@ import { Amendment } from "../../recommendation/amendments/amendment.entity.js";
 import { amendmentSymbol } from "../../recommendation/amendments/amendment.rules.js";
 import { changesOf, wordingOf } from "../../recommendation/amendments/change.rules.js";
 import * as vote from "../../recommendation/amendments/amendment-vote.js";
+import { requireNoWaitingProposal } from "../../recommendation/proposals/end-proposals.js";
 import { Recommendation, RecommendationState } from "../../recommendation/recommendation.entity.js";
 import { textsHash } from "../../recommendation/paragraphs.rules.js";
+import { isVotable } from "../../recommendation/recommendation.rules.js";
+import { citingText, requireNoShiftedReference } from "../../recommendation/references/shifted-references.js";
 import {
   Conformity,
   RecommendationText,
@@ -42,7 +45,7 @@ export interface BallotSubject extends Question {
 }
 
 /**
- * Returns the whole text as the subject of a ballot. Throws a `Refusal` if amendments are undecided, if there are too
+ * Returns the whole text as the subject of a ballot. Throws a `Refusal` if amendments or references are unsettled, if there are too
  * few sponsors, if the text has no operative paragraph, or if a required language is not conformed.
  */
 export async function textAsSubject(
@@ -61,6 +64,7 @@ export async function textAsSubject(
       pending,
     );
   }
+  await requireNoWaitingProposal(tx, recommendation, "AMENDMENTS_PENDING");
   await requireSponsors(tx, recommendation, minimumSponsors);
   const { version, paragraphs } = await readCurrentText(tx, recommendation);
   if (!hasOperativeParagraph(paragraphs))
@@ -69,6 +73,8 @@ export async function textAsSubject(
       recommendation,
       "The text has no operative paragraph, so there is nothing to adopt. Headings and annexes do not count.",
     );
+  // A further round is on the words of the first, which can no longer be corrected.
+  if (isVotable(recommendation.state)) requireNoShiftedReference(recommendation, citingText(version, paragraphs));
   const texts = await tx.findBy(RecommendationText, { versionId: version.id });
   const ready = texts.filter(({ conformity }) => conformity !== Conformity.DRAFT);
   const missing = requiredLanguages.filter((language) => !ready.some(({ locale }) => locale === language));

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { EntityManager } from "typeorm";
 import type { Transaction } from "../../../event-log/transactions.js";
+import { ENTITLED_DELEGATION } from "../../conference/delegations/delegation.policy.js";
 import { REASONS } from "../../error-reason.enums.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import { Conference } from "../../conference/conference.entity.js";
@@ -25,7 +26,7 @@ import { hasQuorum, requiredPresence } from "../../conference/rule-sets/quorum.r
 import { QUOTAS } from "../../quotas.rules.js";
 import { auditOpening } from "../ballot.audit.js";
 import type { OpenBallotInput } from "../ballot.inputs.js";
-import { requireEntitledDelegations } from "../eligibility/entitled-delegations.js";
+import { refuseQuorum, requireEntitledDelegations } from "../eligibility/entitled-delegations.js";
 import { freezeEligibleDelegations } from "../eligibility/freeze-eligible-delegations.js";
 import type { SealingService } from "../secret/sealing.service.js";
 import { amendmentAsSubject, textAsSubject } from "./ballot-subject.js";
@@ -36,9 +37,7 @@ import { publishBallotEvent } from "../publish-ballot-event.js";
 import { MotionKind } from "../motions/motion.enums.js";
 import type { motionAsSubject } from "../motions/motion-subject.js";
 import { applyMotionState } from "../motions/settle-motion.js";
-import { lapseProposals } from "../../recommendation/proposals/end-proposals.js";
 import { changeState } from "../../recommendation/change-state.js";
-import { ProposalLapseCause } from "../../recommendation/proposals/proposal.enums.js";
 
 export interface OpenedBallot {
   readonly ballot: Ballot;
@@ -128,13 +127,11 @@ export async function createBallot(
 async function beginConsideration(
   tx: Transaction,
   recommendation: Recommendation,
-  { motion, amendmentId }: ValidatedRequest,
+  { motion }: ValidatedRequest,
 ): Promise<void> {
   const state = RecommendationState.UNDER_CONSIDERATION;
   if (motion) return applyMotionState(tx, recommendation, state);
   await changeState(tx, [recommendation.id], state);
-  if (amendmentId === null)
-    await lapseProposals(tx, { recommendationId: recommendation.id }, ProposalLapseCause.TEXT_PUT_TO_VOTE);
 }
 
 async function requireSecrecy(tx: EntityManager, secrecy: SealingService): Promise<void> {
@@ -191,7 +188,7 @@ async function countMembers(
 ): Promise<{ members: number; quorumBase: number; presentAtOpen: number }> {
   const [row]: { members: number; base: number; present: number }[] = await tx.query(
     `SELECT count(*)::int AS members, count(*) FILTER (WHERE ${OF_QUORUM_BASE})::int AS base,
-              count(*) FILTER (WHERE ${OF_QUORUM_BASE} AND ${PRESENT_SEAT})::int AS present
+              count(*) FILTER (WHERE ${ENTITLED_DELEGATION} AND ${PRESENT_SEAT})::int AS present
        FROM seat s JOIN delegation d ON d.id = s.delegation_id JOIN rule_set r ON r.id = $2
        WHERE s.round_table_id = $1 AND s.ended_at IS NULL AND d.kind = 'MEMBER'`,
     [roundTableId, ruleSet.id],
@@ -200,7 +197,7 @@ async function countMembers(
   const { quorum } = ruleSet.rules;
   if (quorum.at.includes("OPEN_BALLOT") && !hasQuorum(quorum, base, present)) {
     const error = new QuorumNotMet(present, requiredPresence(quorum, base), base, keptFrom !== null);
-    refuse(error, keptFrom ? [await firstRound(tx, keptFrom)] : []);
+    await refuseQuorum(tx, roundTableId, error, keptFrom ? [await firstRound(tx, keptFrom)] : []);
   }
   return { members, quorumBase: base, presentAtOpen: present };
 }

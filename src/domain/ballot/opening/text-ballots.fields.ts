@@ -1,4 +1,4 @@
-import { Arg, Ctx, FieldResolver, Resolver, Root } from "type-graphql";
+import { Ctx, FieldResolver, Resolver, Root } from "type-graphql";
 import type { Context } from "../../../platform/graphql/context.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
 import { Amendment } from "../../recommendation/amendments/amendment.entity.js";
@@ -13,17 +13,12 @@ import { Decision } from "../decisions/decision.entity.js";
 @Resolver(() => Recommendation)
 export class RecommendationBallotsResolver {
   @shareable
-  @FieldResolver(() => [Ballot], { description: "Ballots on the recommendation and on its amendments, oldest first." })
-  ballots(
-    @Root() recommendation: Recommendation,
-    @Arg("withMotions", () => Boolean, {
-      defaultValue: false,
-      description: "Whether to add the ballots on motions. `Ballot.motion` tells them from the others.",
-    })
-    withMotions: boolean,
-    @Ctx() context: Context,
-  ): Promise<Ballot[]> {
-    return context.load(withMotions ? allBallotsOf : ballotsOf, recommendation.id);
+  @FieldResolver(() => [Ballot], {
+    description:
+      "Ballots on the recommendation, on its amendments and on motions about it, oldest first. `decision` has the result on the text.",
+  })
+  ballots(@Root() recommendation: Recommendation, @Ctx() context: Context): Promise<Ballot[]> {
+    return context.load(allBallotsOf, recommendation.id);
   }
 
   @shareable

@@ -23,11 +23,10 @@ export class CallNextDelegationInput {
   ballotId!: string;
 
   @Field(() => Int, {
-    nullable: true,
     description:
-      "Number of the latest call that the chair was shown; 0 before the first call. If another delegation has been called since, the result is StaleVersion. So a request that is sent twice calls only one delegation.",
+      "The number of the latest of `Ballot.calledDelegations` that the chair has seen; 0 before the first call. Another one gives StaleVersion, so two chairs who call at once skip nobody.",
   })
-  lastCall?: number | null;
+  lastCall!: number;
 
   @Field(() => ID, {
     nullable: true,

@@ -140,7 +140,7 @@ export class ProcedureMutations {
     @input(CallNextDelegationInput) input: CallNextDelegationInput,
     @currentViewer viewer: Viewer,
   ) {
-    return CallNextDelegation.success({ ballot: await this.rollCalls.callNext(viewer, input.ballotId, input) });
+    return CallNextDelegation.success({ ballot: await this.rollCalls.callNext(viewer, input) });
   }
 
   @mutation(

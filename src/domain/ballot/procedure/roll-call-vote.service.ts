@@ -1,9 +1,10 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction, Transactions } from "../../../event-log/transactions.js";
 import { requireId } from "../../../platform/graphql/input.js";
-import { NotFound, StaleVersion } from "../../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../../platform/graphql/domain-errors.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import { refuseState, refuseViewer } from "../../refusals.js";
+import { requireSeen } from "../../require-seen.js";
 import { requireAcceptingVotes, requireBeforeClose, withLockedBallotAsChair } from "../lock-ballot.js";
 import type { Ballot } from "../ballot.entity.js";
 import { RuleSetForbids } from "../ballot.errors.js";
@@ -15,17 +16,11 @@ import type { Viewer } from "../../identity/viewer.policy.js";
 import { PRESENT_SEAT } from "../../round-table/quorum-status.js";
 import { BallotCall } from "./procedure.entity.js";
 import { AdmittedToBallotEvent, DelegationCalledEvent, DelegationsPassedOverEvent } from "./procedure.events.js";
+import { CallNextDelegationInput } from "./procedure.inputs.js";
 import { type CallableDelegation, nextToCall } from "./roll-call-vote.rules.js";
 import { isEligible } from "./voter-checks.js";
 import { ErrorReason } from "../../error-reason.enums.js";
 import { publishBallotEvent } from "../publish-ballot-event.js";
-
-export interface DelegationCall {
-  /** Number of the latest call that the chair saw. If there is a newer one, `StaleVersion` is thrown. */
-  readonly lastCall?: number | null;
-  /** The delegation to call. By default the next one. */
-  readonly delegationId?: string | null;
-}
 
 /**
  * Calls delegations in roll-call votes, and admits late delegations to open ballots. In a roll-call vote, only the
@@ -38,8 +33,7 @@ export class RollCallVoteService {
    * Calls the next delegation of a roll-call vote, and marks the absent ones before it; see `nextToCall()`. If only
    * absent delegations are left, it marks them and calls nobody.
    */
-  async callNext(viewer: Viewer, ballotId: string, request: DelegationCall = {}): Promise<Ballot> {
-    const { lastCall = null } = request;
+  async callNext(viewer: Viewer, { ballotId, lastCall, ...request }: CallNextDelegationInput): Promise<Ballot> {
     const delegationId = request.delegationId == null ? null : requireId(request.delegationId);
     return withLockedBallotAsChair(
       this.transactions,
@@ -51,7 +45,7 @@ export class RollCallVoteService {
         requireAcceptingVotes(ballot);
         await requireBeforeClose(tx, ballot);
         const last = await tx.countBy(BallotCall, { ballotId: ballot.id });
-        if (lastCall !== null && lastCall !== last) refuse(new StaleVersion(last));
+        requireSeen({ field: "lastCall", sent: lastCall, current: last, refusal: { version: last } });
         const { absentIds, calledId } =
           delegationId === null ? await nextInOrder(tx, ballot) : { absentIds: [], calledId: delegationId };
         await markAbsent(tx, ballot, absentIds);

@@ -15,6 +15,7 @@ import { NotPresent, RoundTableNotOpen } from "../../round-table/round-table.err
 import { Ballot } from "../ballot.entity.js";
 import { BallotMode } from "../ballot.enums.js";
 import { AlreadyVoted, BallotClosed, BallotSealFaulty, ModeMismatch } from "../ballot.errors.js";
+import { ownVote, voteJustCast } from "../ballot.loaders.js";
 import { ownEligibility } from "../eligible-delegation.loaders.js";
 import { describeDisclosure } from "./disclosure.rules.js";
 import { CHOICES, type SealingService } from "./sealing.service.js";
@@ -104,10 +105,10 @@ export class SecretBallotResolver {
   @FieldResolver(() => Boolean, {
     nullable: true,
     description:
-      "Only for secret ballots: whether the viewer's own delegation has voted. In all other ballots it is null, also after a vote; read `myVote` there. Also null if the viewer does not belong to an eligible delegation.",
+      "Whether the viewer's own delegation has voted; null if the viewer does not belong to an eligible delegation.",
   })
   async hasVoted(@Root() ballot: Ballot, @Ctx() context: Context): Promise<boolean | null> {
-    if (ballot.mode !== BallotMode.SECRET) return null;
+    if (ballot.mode !== BallotMode.SECRET && (voteJustCast(ballot) ?? (await ownVote(context, ballot)))) return true;
     return (await ownEligibility(context, ballot))?.hasVoted ?? null;
   }
 

@@ -9,11 +9,12 @@ import { DelegateFunction } from "../../conference/delegations/delegate.entity.j
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { QUOTAS } from "../../quotas.rules.js";
 import { refuseState, refuseViewer, requireRoom } from "../../refusals.js";
+import { requireReplaces } from "../../require-seen.js";
 import type { Admission } from "../../round-table/admission.policy.js";
 import type { Ballot } from "../ballot.entity.js";
 import { AlreadyVoted, ModeMismatch } from "../ballot.errors.js";
 import { BallotMode, type VoteChoice } from "../ballot.enums.js";
-import type { VoteInput } from "../ballot.inputs.js";
+import { ChangeVoteInput, type VoteInput } from "../ballot.inputs.js";
 import type { BallotForVoting, DatedChoice, VoterStatus } from "../eligibility/voter-status.js";
 import { recordVotes, type VoteReceipt, type VoteRequest } from "./record-votes.js";
 import { requireMayVote, requireMayVoteNow } from "./voting-checks.js";
@@ -36,8 +37,9 @@ export class VotingService {
   }
 
   /** Replaces the delegation's vote, if the rule set allows it. `vote_record` keeps every earlier vote. */
-  change(viewer: Viewer, input: VoteInput): Promise<VoteReceipt> {
-    return this.submit(viewer, input, checkChange);
+  change(viewer: Viewer, input: ChangeVoteInput): Promise<VoteReceipt> {
+    const expectedChoice = input.expectedChoice ?? undefined;
+    return this.submit(viewer, input, (voter, request, locked) => checkChange(voter, request, locked, expectedChoice));
   }
 
   private async submit(viewer: Viewer, input: VoteInput, check: VoteRequest["check"]): Promise<VoteReceipt> {
@@ -61,7 +63,12 @@ function checkCast(voter: VoterStatus, request: VoteRequest, locked: BallotForVo
 }
 
 /** Decides about a `changeVote`; see `VoteRequest.check`. */
-function checkChange(voter: VoterStatus, request: VoteRequest, locked: BallotForVoting): DatedChoice | null {
+function checkChange(
+  voter: VoterStatus,
+  request: VoteRequest,
+  locked: BallotForVoting,
+  expectedChoice: VoteChoice | undefined,
+): DatedChoice | null {
   requireMayVote(voter, locked.rules);
   if (voter.earlierRequest) return repeatReceipt(voter.earlierRequest, request.choice);
   requireShownMode(locked.ballot, request.expectedMode);
@@ -69,6 +76,7 @@ function checkChange(voter: VoterStatus, request: VoteRequest, locked: BallotFor
   if (!voter.vote)
     return refuseViewer("NOT_VOTED_YET", "Your delegation has not voted on this ballot yet. Use castVote.");
   requireChangeable(voter.vote, voter.admission, locked);
+  if (request.choice !== voter.vote.choice) requireReplaces("expectedChoice", expectedChoice, voter.vote.choice);
   const message = "You have cast or changed this vote {quota} times. The last recorded vote counts.";
   requireRoom("TOO_MANY_VOTE_CHANGES", voter.voteCount, QUOTAS.votesOfPerson, message);
   return null;

@@ -7,10 +7,12 @@ import { requireId } from "../../../platform/graphql/input.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { RATES } from "../../quotas.rules.js";
-import { refuseState, refuseViewer } from "../../refusals.js";
+import { refuseViewer } from "../../refusals.js";
+import { requireSeen } from "../../require-seen.js";
 import { type Admission, ADMISSIONS } from "../../round-table/admission.policy.js";
+import { AutomaticCheckIn, readPresenceCheck } from "../../round-table/attendance/automatic-check-in.js";
 import { lockRates } from "../../round-table/limit-rate.js";
-import { type Recorder, type RoomBatch, RoomQueue } from "../../round-table/room-queue.js";
+import { ownDelegationIds, type Recorder, type RoomBatch, RoomQueue } from "../../round-table/room-queue.js";
 import { Breakout } from "../breakout.entity.js";
 import { IdeaSupportChangedEvent } from "../breakout.events.js";
 import { shownIdeaById, wordingOf } from "../breakout.loaders.js";
@@ -37,8 +39,10 @@ const INTERVAL_MS = 100;
  */
 export class IdeaSupportService {
   private readonly queue: RoomQueue<Support, Idea>;
+  private readonly checkIn: AutomaticCheckIn;
 
   constructor(private readonly transactions: Transactions) {
+    this.checkIn = new AutomaticCheckIn(transactions);
     this.queue = new RoomQueue(transactions, {
       subject: Breakout,
       intervalMilliseconds: INTERVAL_MS,
@@ -60,7 +64,8 @@ export class IdeaSupportService {
     );
     if (!found) return refuse(new NotFound());
     const { breakoutId, hidesNames } = found;
-    return this.queue.run(viewer, breakoutId, { ideaId, isSupported, expectedVersion, hidesNames });
+    const support = { ideaId, isSupported, expectedVersion, hidesNames };
+    return this.checkIn.around(viewer, () => this.queue.run(viewer, breakoutId, support));
   }
 }
 
@@ -92,11 +97,12 @@ async function prepareSupport(
   const ideaIds = [...new Set(requests.map(({ item }) => item.ideaId))];
   // Support is limited by the number of ideas, unless it is taken back.
   const takenBack = requests.filter(({ item }) => !item.isSupported);
-  const [breakout, ideas, wordings, rates] = await inOneRoundTrip([
+  const [breakout, ideas, wordings, rates, requirePresent] = await inOneRoundTrip([
     lockBreakoutRow(tx, subjectId),
     shownIdeaById(reader, ideaIds),
-    wordingOf(reader, requests.some(({ item }) => item.expectedVersion !== null) ? ideaIds : []),
+    wordingOf(reader, ideaIds),
     lockRates(tx, takenBack, "ideas", RATES.ideas),
+    readPresenceCheck(tx, roundTable.id, ownDelegationIds(requests)),
   ]);
   const wanted = new Map<string, Change>();
   return {
@@ -104,9 +110,10 @@ async function prepareSupport(
       const index = ideaIds.indexOf(ideaId);
       const idea = ideas[index] ?? refuse(new NotFound());
       const delegationId = requireSupporter(breakout, idea, admission);
-      if (isSupported && expectedVersion !== null && expectedVersion !== wordings[index]!.number)
-        refuseState("STALE_VERSION", "EDITED", "The idea was changed meanwhile. Read it again.", [idea]);
-      if (!isSupported) rates.count(admission);
+      if (isSupported) {
+        requireSeenIdea(idea, expectedVersion, wordings[index]!.number);
+        requirePresent({ delegationId, admission, isHidden: breakout.hidesNames });
+      } else rates.count(admission);
       wanted.set(joinKey(ideaId, delegationId), { ideaId, delegationId, isSupported }); // the later request counts
       return idea;
     },
@@ -121,6 +128,11 @@ async function prepareSupport(
       if (changes.length > 0) tx.publish(IdeaSupportChangedEvent, roundTable.id, { ...keysOf(breakout), changes });
     },
   };
+}
+
+export function requireSeenIdea(idea: Idea, sent: number | null, current: number): void {
+  const refusal = { reason: "STALE_VERSION", state: "EDITED" } as const;
+  requireSeen({ field: "expectedVersion", sent, ifOmitted: 1, current, refusal, objects: [idea] });
 }
 
 /** Returns the viewer's delegation if it may support the idea. */

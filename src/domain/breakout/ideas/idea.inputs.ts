@@ -53,6 +53,13 @@ export class EditIdeaInput {
       "Only for staff: the delegation that really said it. The idea is then withdrawn and posted anew with another id. It keeps its topic and its support, except that of this delegation.",
   })
   delegationId?: string | null;
+
+  @Field(() => Int, {
+    nullable: true,
+    description:
+      "The `Idea.version` that this one replaces. Another one gives STALE_VERSION. If omitted, any is replaced.",
+  })
+  expectedVersion?: number | null;
 }
 
 @InputType({ description: "Input for withdrawing an idea." })
@@ -71,7 +78,7 @@ export class SupportIdeaInput {
 
   @Field(() => Int, {
     nullable: true,
-    description: "The `Idea.version` that the supporter saw. If the idea was changed since, support is refused.",
+    description: "The `Idea.version` that the supporter has read; 1 if omitted. Another one gives STALE_VERSION.",
   })
   expectedVersion?: number | null;
 }

@@ -3,6 +3,7 @@ import type { Context } from "../../../platform/graphql/context.js";
 import { InvalidInput, InvalidState } from "../../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../../identity/viewer.policy.js";
+import { NotPresent } from "../../round-table/round-table.errors.js";
 import type { IdeaSupportService } from "./idea-support.service.js";
 import { Idea } from "./idea.entity.js";
 import { EditIdeaInput, PostIdeaInput, SupportIdeaInput, WithdrawIdeaInput } from "./idea.inputs.js";
@@ -11,6 +12,7 @@ import type { IdeaService } from "./idea.service.js";
 const PostIdea = mutationResult("postIdea", "The idea was posted.", { idea: [Idea, "The idea."] }, [
   InvalidInput,
   InvalidState,
+  NotPresent,
 ]);
 
 const EditIdea = mutationResult("editIdea", "The idea has this wording.", { idea: [Idea, "The idea."] }, [
@@ -27,6 +29,7 @@ const WithdrawIdea = mutationResult(
 
 const SupportIdea = mutationResult("supportIdea", "The support was recorded.", { idea: [Idea, "The idea."] }, [
   InvalidState,
+  NotPresent,
 ]);
 
 /** What delegations do with ideas. */

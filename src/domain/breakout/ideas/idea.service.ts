@@ -13,6 +13,7 @@ import { RATES } from "../../quotas.rules.js";
 import { refuseViewer } from "../../refusals.js";
 import { type Admission, mayPreside, seesHiddenNames } from "../../round-table/admission.policy.js";
 import { findAdmission, requireNotOver } from "../../round-table/access.js";
+import { AutomaticCheckIn } from "../../round-table/attendance/automatic-check-in.js";
 import { limitRate } from "../../round-table/limit-rate.js";
 import { findPlenaryId, lockWithPlenary } from "../../round-table/lock-with-plenary.js";
 import { RoomQueue } from "../../round-table/room-queue.js";
@@ -31,6 +32,7 @@ import { ideaById, supportsOf, wordingOf } from "../breakout.loaders.js";
 import { isStaff, memberDelegationOf, requireStaff } from "../breakout.policy.js";
 import { IdeaAuthors } from "./idea-authors.js";
 import { IdeaTopic } from "../topics/idea-topic.entity.js";
+import { requireSeenIdea } from "./idea-support.service.js";
 import { Idea, IdeaSupport } from "./idea.entity.js";
 import type { EditIdeaInput, PostIdeaInput } from "./idea.inputs.js";
 import { insertIdeas, insertWordings, type Wording } from "./insert-ideas.js";
@@ -42,8 +44,10 @@ import { MAX_IDEA_LENGTH } from "../titles.js";
 /** Posts, edits and withdraws ideas. */
 export class IdeaService {
   private readonly newIdeas: RoomQueue<SentIdea, PostedIdea>;
+  private readonly checkIn: AutomaticCheckIn;
 
   constructor(private readonly transactions: Transactions) {
+    this.checkIn = new AutomaticCheckIn(transactions);
     this.newIdeas = new RoomQueue(transactions, { subject: Breakout, prepare: prepareIdeas });
   }
 
@@ -53,7 +57,8 @@ export class IdeaService {
     const answerPartId = input.answerPartId == null ? null : requireId(input.answerPartId);
     const breakoutId = requireId(input.breakoutId);
     const namesHidden = input.namesHidden ?? null;
-    return this.newIdeas.run(viewer, breakoutId, { wording, forId, answerPartId, namesHidden });
+    const idea = { wording, forId, answerPartId, namesHidden };
+    return this.checkIn.around(viewer, () => this.newIdeas.run(viewer, breakoutId, idea));
   }
 
   /** The idea keeps its topic and its support, and its supporters are told. Safe to repeat. */
@@ -72,6 +77,7 @@ export class IdeaService {
       if (newOwnerId) await requireNewOwner(tx, access, idea, newOwnerId);
       requireOpenBreakout(breakout);
       requireNotOver(roundTable);
+      requireSeenIdea(idea, input.expectedVersion ?? before.number, before.number);
       await limitRate(tx, admission, "ideas", RATES.ideas);
 
       const number = before.number + (isReworded ? 1 : 0);

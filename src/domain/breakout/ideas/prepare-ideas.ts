@@ -4,8 +4,10 @@ import { inOneRoundTrip } from "../../../platform/database/prepared-statements.j
 import { findAllIn, rowBy } from "../../../platform/graphql/row-loaders.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { RATES } from "../../quotas.rules.js";
-import { refuseInput, refuseState } from "../../refusals.js";
+import { refuseInput } from "../../refusals.js";
+import { requireSeen } from "../../require-seen.js";
 import { requireNotOver } from "../../round-table/access.js";
+import { readPresenceCheck } from "../../round-table/attendance/automatic-check-in.js";
 import { lockRates } from "../../round-table/limit-rate.js";
 import type { Recorder, RoomBatch } from "../../round-table/room-queue.js";
 import type { Breakout } from "../breakout.entity.js";
@@ -42,10 +44,11 @@ export async function prepareIdeas(
 ): Promise<Recorder<SentIdea, PostedIdea>> {
   const items = requests.map(({ item }) => item);
   const authorIds = requests.flatMap(({ item, admission }) => item.forId ?? memberDelegationOf(admission) ?? []);
-  const [breakout, authors, rates] = await inOneRoundTrip([
+  const [breakout, authors, rates, requirePresent] = await inOneRoundTrip([
     lockBreakoutRow(tx, breakoutId),
     IdeaAuthors.read(tx, { id: breakoutId, roundTableId: roundTable.id }, authorIds),
     lockRates(tx, requests, "ideas", RATES.ideas),
+    readPresenceCheck(tx, roundTable.id, authorIds),
   ]);
   const batch = new Map<string, Idea>();
   const partOwners = await ownersOfAnswerParts(tx, items);
@@ -62,6 +65,8 @@ export async function prepareIdeas(
       if (answerPartId && (isEnteredByStaff || partOwners.get(answerPartId) !== ownId))
         refuseInput("VALUE_UNKNOWN", "answerPartId", "This is not a part of an answer of your delegation.");
       authors.requireRoom(delegationId);
+      rates.check(admission);
+      requirePresent({ delegationId, admission, isHidden: breakout.hidesNames });
       rates.count(admission);
 
       const id = uuidv7();
@@ -99,11 +104,10 @@ async function store(tx: Transaction, breakout: Breakout, accepted: readonly Acc
  * Nobody's name may appear because the chair changed the setting while they were typing. Edits and support need no such
  * check: they follow an idea, which has fixed the setting.
  */
-function requireNamesAsShown(breakout: Breakout, namesHidden: boolean | null): void {
-  if ((namesHidden ?? breakout.hasHiddenNames) === breakout.hidesNames) return;
-  const state = breakout.hidesNames ? "hidden" : "shown";
-  const message = `Names are ${state} now. If the author still wants to post the idea, send it with \`namesHidden: ${breakout.hidesNames}\`.`;
-  refuseState("NAMES_SETTING_CHANGED", state.toUpperCase(), message, [breakout]);
+function requireNamesAsShown(breakout: Breakout, sent: boolean | null): void {
+  const { hidesNames: current, hasHiddenNames: ifOmitted } = breakout;
+  const refusal = { reason: "NAMES_SETTING_CHANGED", state: current ? "HIDDEN" : "SHOWN" } as const;
+  requireSeen({ field: "namesHidden", sent, ifOmitted, current, refusal, objects: [breakout] });
 }
 
 const partById = rowBy(AnswerPart, "id");

@@ -1,4 +1,4 @@
-import { Arg, Ctx, FieldResolver, ID, Resolver, Root } from "type-graphql";
+import { Arg, Ctx, FieldResolver, ID, Int, Resolver, Root } from "type-graphql";
 import type { Context } from "../../../platform/graphql/context.js";
 import { languageTag, Locale, textIn } from "../../../platform/graphql/locale.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
@@ -7,7 +7,7 @@ import { AgendaItem } from "../../round-table/agenda-items/agenda-item.entity.js
 import { loadRegionOf } from "../../round-table/load-region.js";
 import { RoundTable, RoundTableKind } from "../../round-table/round-table.entity.js";
 import { agendaItemById, agendaOf } from "../../round-table/round-table.loaders.js";
-import { reportedTopicsOf } from "../breakout.loaders.js";
+import { reportById, reportedTopicsOf } from "../breakout.loaders.js";
 import { loadPriorityTable, loadTableOfItem, loadTableOutsideSplits } from "./priority-table.loaders.js";
 import { PriorityReport, ReportedTopic } from "../reports/priority-report.entity.js";
 import { PriorityRow, PriorityTable } from "./priority-table.types.js";
@@ -113,6 +113,15 @@ export class PriorityReportResolver {
 
 @Resolver(() => ReportedTopic)
 export class ReportedTopicResolver {
+  @shareable
+  @FieldResolver(() => Int, {
+    nullable: true,
+    description:
+      "The rank in the round table; null if nobody named the topic. Ties share a rank: 1, 2, 2, 4. A report by support has ranks without counts.",
+  })
+  async rank(@Root() { rank, count, reportId }: ReportedTopic, @Ctx() context: Context): Promise<number | null> {
+    return count > 0 || (await context.load(reportById, reportId))!.isBySupport ? rank : null;
+  }
   @shareable
   @FieldResolver(() => String, {
     description: "The title in the given language, or in its first language if it was not written in this one.",

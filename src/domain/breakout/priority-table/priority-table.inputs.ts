@@ -1,5 +1,6 @@
 import { Field, ID, InputType } from "type-graphql";
 import { Locale } from "../../../platform/graphql/locale.js";
+import { OMITTED_LOCALE } from "../../round-table/require-locale.js";
 
 @InputType({ description: "Input for creating a row of the table of all regions." })
 export class CreatePriorityRowInput {
@@ -13,7 +14,7 @@ export class CreatePriorityRowInput {
   })
   title?: string | null;
 
-  @Field(() => Locale, { nullable: true, description: "The language of the title; EN if omitted." })
+  @Field(() => Locale, { nullable: true, description: `The language of the title. ${OMITTED_LOCALE}` })
   locale?: Locale | null;
 
   @Field(() => ID, { nullable: true, description: "The published theme of a consultation for which the row stands." })

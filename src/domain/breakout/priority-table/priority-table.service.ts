@@ -3,7 +3,6 @@ import type { Transaction, Transactions } from "../../../event-log/transactions.
 import { Theme } from "../../../extensions/consultation/theme.entity.js";
 import { NotFound } from "../../../platform/graphql/domain-errors.js";
 import { requireId, requireText } from "../../../platform/graphql/input.js";
-import { Locale } from "../../../platform/graphql/locale.js";
 import { findIn, loadsIn } from "../../../platform/graphql/row-loaders.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
@@ -19,6 +18,7 @@ import {
   type RoundTableAccess,
 } from "../../round-table/access.js";
 import { AgendaItem } from "../../round-table/agenda-items/agenda-item.entity.js";
+import { requireLocale } from "../../round-table/require-locale.js";
 import { type RoundTable, RoundTableKind } from "../../round-table/round-table.entity.js";
 import { reportById, reportedTopicById } from "../breakout.loaders.js";
 import { IdeaTopic } from "../topics/idea-topic.entity.js";
@@ -206,7 +206,7 @@ async function removeReplacedRows(tx: Transaction, tableId: string, topicIds: re
 /** Returns the title of a new row: the one in the input, or else that of its theme. */
 async function readHeading(
   tx: Transaction,
-  { conferenceId }: RoundTable,
+  { id, conferenceId }: RoundTable,
   { title, locale, themeId }: CreatePriorityRowInput,
   topicIds: readonly string[],
 ): Promise<Heading> {
@@ -218,7 +218,7 @@ async function readHeading(
         title,
         (await hasIdeaAmong(tx, { id: In(topicIds) })) ? MAX_TRANSLATED_IDEA_LENGTH : MAX_TITLE_LENGTH,
       ),
-      locale: locale ?? Locale.EN,
+      locale: await requireLocale(tx, id, locale, [title]),
       titleTranslations: {},
       themeId: theme?.id ?? null,
     };

@@ -1,12 +1,14 @@
 import type { Transaction } from "../../../event-log/transactions.js";
-import { queryPrepared } from "../../../platform/database/prepared-statements.js";
+import { inOneRoundTrip, queryPrepared } from "../../../platform/database/prepared-statements.js";
 import { requireDistinct, requireId } from "../../../platform/graphql/input.js";
 import { findIn } from "../../../platform/graphql/row-loaders.js";
 import { RATES } from "../../quotas.rules.js";
 import { refuseInput, refuseState, refuseViewer } from "../../refusals.js";
+import { requireReplaces } from "../../require-seen.js";
 import { maySpeakForDelegation } from "../../round-table/admission.policy.js";
+import { readPresenceCheck } from "../../round-table/attendance/automatic-check-in.js";
 import { lockRates } from "../../round-table/limit-rate.js";
-import type { Recorder, RoomBatch } from "../../round-table/room-queue.js";
+import { ownDelegationIds, type Recorder, type RoomBatch } from "../../round-table/room-queue.js";
 import { isEntered, replaceEntries } from "../../spoken-entries/write-entries.js";
 import type { Breakout } from "../breakout.entity.js";
 import { RankingAnsweredEvent } from "../breakout.events.js";
@@ -15,25 +17,30 @@ import { countedElsewhere, requireNotCounted } from "../counted-elsewhere.js";
 import type { IdeaTopic } from "../topics/idea-topic.entity.js";
 import { keysOf, lockBreakoutRow, requireOpenBreakout } from "../lock-breakout.js";
 import type { Ranking } from "./ranking.entity.js";
-import { isDeleted } from "./ranking.rules.js";
+import { NamePrioritiesInput } from "./ranking.inputs.js";
+import { currentTopicIds, isDeleted } from "./ranking.rules.js";
 
-/** Prepares a batch of answers to a ranking. An item has the ids of topics, as they were sent. */
+export type SentPriorities = Pick<NamePrioritiesInput, "topicIds" | "expectedTopicIds">;
+
+/** Prepares a batch of answers to a ranking. */
 export async function preparePriorities(
   tx: Transaction,
-  { subjectId: rankingId, requests }: RoomBatch<readonly string[]>,
-): Promise<Recorder<readonly string[], Ranking>> {
+  { subjectId: rankingId, roundTable, requests }: RoomBatch<SentPriorities>,
+): Promise<Recorder<SentPriorities, Ranking>> {
   const { breakoutId } = (await findIn(tx, rankingById, rankingId))!;
   const breakout = await lockBreakoutRow(tx, breakoutId);
   const ranking = (await findIn(tx, rankingById, rankingId))!; // it may have been closed during the wait
   const topics = (await findIn(tx, topicsWithRemoved, breakoutId))!;
   const countedIds = (await findIn(tx, countedElsewhere, rankingId))!;
   const rates = await lockRates(tx, requests, "ideas", RATES.ideas);
-  const rows = await queryPrepared<{ delegation_id: string; topic_ids: string[]; is_entered: boolean }>(
-    tx,
-    "read_priorities",
-    READ,
-    [rankingId, requests.flatMap(({ admission }) => admission.seat?.delegationId ?? [])],
-  );
+  const delegationIds = ownDelegationIds(requests);
+  const [rows, requirePresent] = await inOneRoundTrip([
+    queryPrepared<{ delegation_id: string; topic_ids: string[]; is_entered: boolean }>(tx, "read_priorities", READ, [
+      rankingId,
+      delegationIds,
+    ]),
+    readPresenceCheck(tx, roundTable.id, delegationIds),
+  ]);
   // A delegation that repeats what staff have entered makes it its own answer.
   const stored = new Map(rows.filter((row) => !row.is_entered).map((row) => [row.delegation_id, row.topic_ids]));
   const changed = new Map<string, string[]>();
@@ -42,12 +49,15 @@ export async function preparePriorities(
       if (!maySpeakForDelegation(admission))
         refuseViewer("DELEGATION_OFFICE", "Only the head or an alternate of a member delegation names its priorities.");
       const { delegationId } = admission.seat!;
-      const topicIds = item.map(requireId).sort();
+      const topicIds = item.topicIds.map(requireId).sort();
       const earlier = changed.get(delegationId) ?? stored.get(delegationId);
       if (topicIds.length > 0 && earlier?.join() === topicIds.join()) return ranking;
       requireOpenRanking(breakout, ranking);
       requireNotCounted(countedIds, delegationId);
       requirePriorities(ranking, topics, topicIds);
+      const current = earlier ?? rows.find((row) => row.delegation_id === delegationId)?.topic_ids ?? [];
+      if (current.join() !== topicIds.join()) requireReplacesPriorities(item, topics, current);
+      requirePresent({ delegationId, admission, isHidden: breakout.hidesNames });
       rates.count(admission);
 
       changed.set(delegationId, topicIds);
@@ -78,6 +88,17 @@ const WRITE = `
   INSERT INTO ranking_answer (ranking_id, delegation_id, topic_ids)
   SELECT $1, * FROM json_to_recordset($2) AS a(delegation_id uuid, topic_ids uuid[])
   ON CONFLICT (ranking_id, delegation_id) DO UPDATE SET topic_ids = excluded.topic_ids`;
+
+/** Clients show a topic that was merged as the one that it has become, and leave out one that was deleted. */
+export function requireReplacesPriorities(
+  { expectedTopicIds }: SentPriorities,
+  topics: readonly IdeaTopic[],
+  current: readonly string[],
+): void {
+  if (!expectedTopicIds) return;
+  const shown = (ids: readonly string[]): string[] => currentTopicIds(topics, ids).sort();
+  requireReplaces("expectedTopicIds", shown(expectedTopicIds.map(requireId)), shown(current));
+}
 
 export function requireOpenRanking(breakout: Breakout, ranking: Ranking): void {
   if (ranking.result) refuseState("RANKING_CLOSED", "CLOSED", "The ranking is closed.", [ranking]);

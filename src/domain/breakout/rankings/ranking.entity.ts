@@ -14,7 +14,7 @@ import { Breakout } from "../breakout.entity.js";
 export class RankedTopic {
   topicId!: string;
 
-  @Field(() => Int, { description: "1 for the topic that was named most often. Ties share a rank: 1, 2, 2, 4." })
+  /** Also a topic that nobody named has one here, and in events and the audit trail. */
   rank!: number;
 
   @Field(() => Int, { description: "The number of delegations that named the topic." })

@@ -47,7 +47,7 @@ export class RankingResolver {
   @shareable
   @FieldResolver(() => Boolean, {
     description:
-      "Whether the plenary has a report of this ranking in which a title, the question or the name of the region is no longer current, or which has a deleted topic. `reportPriorities` with `replacesOutdated` sends it again.",
+      "Whether the plenary has a report of this ranking in which a title, the question or the name of the region is no longer current, or which has a deleted topic. `reportPriorities` sends it again.",
   })
   async isReportOutdated(@Root() ranking: Ranking, @Ctx() context: Context): Promise<boolean> {
     const report = ranking.result && (await context.load(load.currentReportOf, ranking.breakoutId));
@@ -155,6 +155,14 @@ async function topicsIn(context: Context, ranking: Ranking, answer: RankingAnswe
 
 @Resolver(() => RankedTopic)
 export class RankedTopicResolver {
+  @shareable
+  @FieldResolver(() => Int, {
+    nullable: true,
+    description: "1 for the topic that was named most often; null if nobody named it. Ties share a rank: 1, 2, 2, 4.",
+  })
+  rank(@Root() { rank, count }: RankedTopic): number | null {
+    return count > 0 ? rank : null;
+  }
   @shareable
   @FieldResolver(() => IdeaTopic, { description: "The topic in its current state." })
   async topic(@Root() { topicId }: RankedTopic, @Ctx() context: Context): Promise<IdeaTopic> {

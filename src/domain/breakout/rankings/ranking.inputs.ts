@@ -35,6 +35,13 @@ export class NamePrioritiesInput {
       "For staff: the delegation that named them in the room. It must not have answered itself. Empty `topicIds` take back what staff have entered.",
   })
   onBehalfOfId?: string | null;
+
+  @Field(() => [ID], {
+    nullable: true,
+    description:
+      "The `ourPriorities` that these replace; empty for none. Others give ANSWER_CHANGED. If omitted, any are replaced.",
+  })
+  expectedTopicIds?: string[] | null;
 }
 
 @InputType({ description: "Input for closing a ranking." })
@@ -47,10 +54,4 @@ export class CloseRankingInput {
 export class ReportPrioritiesInput {
   @Field(() => ID, { description: "The latest ranking of a breakout. It must be closed." })
   rankingId!: string;
-
-  @Field(() => Boolean, {
-    nullable: true,
-    description: "True sends a reported ranking again if `Ranking.isReportOutdated`. Its ranks and counts stay.",
-  })
-  replacesOutdated?: boolean | null;
 }

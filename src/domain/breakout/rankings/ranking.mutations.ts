@@ -3,6 +3,7 @@ import type { Context } from "../../../platform/graphql/context.js";
 import { InvalidInput, InvalidState } from "../../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../../identity/viewer.policy.js";
+import { NotPresent } from "../../round-table/round-table.errors.js";
 import { PriorityReport } from "../reports/priority-report.entity.js";
 import type { PriorityReportService } from "../reports/priority-report.service.js";
 import { Ranking } from "./ranking.entity.js";
@@ -20,7 +21,7 @@ const NamePriorities = mutationResult(
   "namePriorities",
   "The priorities were recorded.",
   { ranking: [Ranking, "The ranking."] },
-  [InvalidInput, InvalidState],
+  [InvalidInput, InvalidState, NotPresent],
 );
 
 const CloseRanking = mutationResult(

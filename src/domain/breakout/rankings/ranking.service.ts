@@ -9,6 +9,7 @@ import { notifyDelegations } from "../../notices/notify-about-corrections.js";
 import { RATES } from "../../quotas.rules.js";
 import { refuseInput, refuseState } from "../../refusals.js";
 import { requireChair } from "../../round-table/access.js";
+import { AutomaticCheckIn } from "../../round-table/attendance/automatic-check-in.js";
 import { limitRate } from "../../round-table/limit-rate.js";
 import { RoomQueue } from "../../round-table/room-queue.js";
 import { replaceEntries } from "../../spoken-entries/write-entries.js";
@@ -22,7 +23,7 @@ import { chooseIdeas, makeTopics } from "../topics/ideas-as-topics.js";
 import { type BreakoutAccess, keysOf, lockBreakout, lockPart, requireOpenBreakout } from "../lock-breakout.js";
 import { beginStep } from "../plan-steps.js";
 import { PlannedStep } from "../plan.enums.js";
-import { preparePriorities } from "./prepare-priorities.js";
+import { preparePriorities, type SentPriorities } from "./prepare-priorities.js";
 import { Ranking, RankingAnswer } from "./ranking.entity.js";
 import type { NamePrioritiesInput, OpenRankingInput } from "./ranking.inputs.js";
 import { currentTopicIds, rankTopics } from "./ranking.rules.js";
@@ -34,9 +35,11 @@ export const MIN_TOPICS = 2;
 
 /** Asks the delegations for their priorities, and counts them. */
 export class RankingService {
-  private readonly answers: RoomQueue<readonly string[], Ranking>;
+  private readonly answers: RoomQueue<SentPriorities, Ranking>;
+  private readonly checkIn: AutomaticCheckIn;
 
   constructor(private readonly transactions: Transactions) {
+    this.checkIn = new AutomaticCheckIn(transactions);
     this.answers = new RoomQueue(transactions, { subject: Ranking, prepare: preparePriorities });
   }
 
@@ -68,8 +71,11 @@ export class RankingService {
 
   /** Replaces the earlier answer of the delegation. Safe to repeat. */
   answer(viewer: Viewer, input: NamePrioritiesInput): Promise<Ranking> {
-    if (input.onBehalfOfId != null) return this.transactions.run(viewer, (tx) => enterPriorities(tx, viewer, input));
-    return this.answers.run(viewer, requireId(input.rankingId), input.topicIds);
+    return this.checkIn.around(viewer, () =>
+      input.onBehalfOfId == null
+        ? this.answers.run(viewer, requireId(input.rankingId), input)
+        : this.transactions.run(viewer, (tx) => enterPriorities(tx, viewer, input)),
+    );
   }
 
   /** Safe to repeat. */

@@ -143,7 +143,6 @@ export class ReportedTopic {
   @Column({ type: "jsonb", default: () => "'{}'" })
   machineTitles!: Translations;
 
-  @Field(() => Int, { description: "The rank in the round table. Ties share a rank: 1, 2, 2, 4." })
   @Column({ type: "integer" })
   rank!: number;
 

@@ -39,7 +39,7 @@ export class PriorityReportService {
       const breakout = await lockBreakoutRow(tx, seen.breakoutId);
       requireChair(admission, "Reporting to the plenary");
       const existing = await findReport(tx, rankingId);
-      if (existing && !(input.replacesOutdated && (await isOutdated(loadsIn(tx), existing)))) return existing;
+      if (existing && !(await isOutdated(loadsIn(tx), existing))) return existing;
       if (!plenaryId || plenaryId === roundTable.id)
         return refuseState("NO_PLENARY", roundTable.kind, "This round table has no plenary to report to.", [
           roundTable,

@@ -77,7 +77,7 @@ export class MoveIdeaInput {
 
   @Field(() => IdeaPlaceInput, {
     nullable: true,
-    description: "Where the viewer saw the idea. If somebody has moved it elsewhere since, the move is refused.",
+    description: "Where the viewer saw the idea; in no topic if omitted. Another place gives IDEA_MOVED.",
   })
   from?: IdeaPlaceInput | null;
 }

@@ -7,6 +7,7 @@ import { refuse } from "../../../platform/kernel/refusal.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { QUOTAS, RATES } from "../../quotas.rules.js";
 import { refuseInput, refuseState, requireRoom } from "../../refusals.js";
+import { requireSeen } from "../../require-seen.js";
 import { requireNotOver } from "../../round-table/access.js";
 import { limitRate } from "../../round-table/limit-rate.js";
 import { forgetTranslations, noteTypedTitle } from "../../translation/stored-translations.js";
@@ -59,7 +60,7 @@ export class IdeaTopicService {
       await requireRoomForTopic(tx, access);
       const fromId = await placeOf(tx, breakout, input.fromTopicId);
       // Otherwise two people who press at once would make two topics of one idea.
-      if (idea.topicId !== fromId) refuseMoved(idea);
+      requireSeenPlace(idea, "fromTopicId", fromId);
 
       const id = uuidv7();
       await insertTopicFrom(tx, breakout, idea.id, id);
@@ -91,7 +92,7 @@ export class IdeaTopicService {
       requireGrouping(access);
       const topicId = input.topicId == null ? null : requireNotRemoved(await findTopic(tx, breakout, input.topicId)).id;
       if (topicId === idea.topicId) return idea;
-      if (input.from && (await placeOf(tx, breakout, input.from.topicId)) !== idea.topicId) refuseMoved(idea);
+      requireSeenPlace(idea, "from.topicId", await placeOf(tx, breakout, input.from?.topicId));
 
       await tx.update(Idea, { id: idea.id }, { topicId });
       tx.publish(events.IdeaMovedEvent, idea.roundTableId, { ...keysOf(breakout), ideaId: idea.id, topicId });
@@ -168,8 +169,9 @@ async function fillNewTopic(
   return topic;
 }
 
-function refuseMoved(idea: Idea): never {
-  return refuseState("IDEA_MOVED", "MOVED", "Somebody has moved this idea meanwhile. It stays there.", [idea]);
+function requireSeenPlace(idea: Idea, field: string, sent: string | null): void {
+  const refusal = { reason: "IDEA_MOVED", state: "MOVED" } as const;
+  requireSeen({ field, sent, ifOmitted: null, current: idea.topicId, refusal, objects: [idea] });
 }
 
 const MOVE_IDEAS = `

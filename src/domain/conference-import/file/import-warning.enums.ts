@@ -8,6 +8,7 @@ export enum ImportWarningKind {
   NO_AGENDA = "NO_AGENDA",
   NO_DELEGATES = "NO_DELEGATES",
   TEXT_UNCLEAR = "TEXT_UNCLEAR",
+  TRANSLATION_UNCHECKED = "TRANSLATION_UNCHECKED",
   SERIES_RENAMED = "SERIES_RENAMED",
   CREDENTIALS_PENDING = "CREDENTIALS_PENDING",
 }
@@ -22,6 +23,10 @@ registerEnumType(ImportWarningKind, {
     NO_AGENDA: { description: "A round table has no agenda item." },
     NO_DELEGATES: { description: "Some delegations have no delegates." },
     TEXT_UNCLEAR: { description: "The paragraphs of a text need a check." },
+    TRANSLATION_UNCHECKED: {
+      description:
+        "A translation has another number of paragraphs than its original. The subjects are the title and the language.",
+    },
     SERIES_RENAMED: { description: "The import gives the series another title." },
     CREDENTIALS_PENDING: { description: "Some members cannot vote until acceptCredentials accepts their credentials." },
   },

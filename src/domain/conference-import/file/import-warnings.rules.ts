@@ -5,8 +5,7 @@ import { readFileText } from "./read-file-text.rules.js";
 
 type Item = ConferenceFile["roundTables"][number]["agenda"][number];
 
-const DAY = 86_400_000;
-const DAYS_OF_GRACE = 14;
+const LANGUAGE_NAMES = new Intl.DisplayNames("en", { type: "language" });
 const MOST_NOTES = 3;
 
 export interface Warning {
@@ -79,26 +78,23 @@ export function credentialsWarnings({ conference, delegations, state }: Conferen
 }
 
 function textWarnings(recommendation: Item["recommendations"][number], path: string): Warning[] {
-  const { isDivided, notes: all } = readFileText(recommendation);
-  const warning = { kind: ImportWarningKind.TEXT_UNCLEAR, path, subjects: [recommendation.title] };
-  const name = `The text “${recommendation.title}”`;
-  if (!isDivided) {
-    const message = `${name} becomes one paragraph, because its languages have different numbers of paragraphs or too many.`;
-    return [{ ...warning, message }];
-  }
-  if (all.length === 0) return [];
+  const { isDivided, unmatched, notes: all } = readFileText(recommendation);
+  const { title } = recommendation;
+  const warning = { kind: ImportWarningKind.TEXT_UNCLEAR, path, subjects: [title] };
+  const name = `The text “${title}”`;
+  if (!isDivided && unmatched.length === 0)
+    return [{ ...warning, message: `${name} becomes one paragraph, because it has too many.` }];
+  const ofLanguages = unmatched.map((language) => ({
+    kind: ImportWarningKind.TRANSLATION_UNCHECKED,
+    path: `${path}/texts/${language}`,
+    subjects: [title, language.toUpperCase()],
+    message: `${name} has another number of paragraphs in ${LANGUAGE_NAMES.of(language)} than in its original, so that translation is not checked. Correct the file, or use fileTranslation later.`,
+  }));
+  if (all.length === 0) return ofLanguages;
   const notes = all.slice(0, MOST_NOTES);
   const more = all.length > MOST_NOTES ? ` There are ${all.length - MOST_NOTES} more such places.` : "";
   const message = `${name} needs a check. ${notes.map((note) => note.message).join(" ")}${more}`;
-  return [{ ...warning, message, notes, noteCount: all.length }];
-}
-
-/**
- * Returns when the access codes expire: 14 days after the last day of the conference, or after `now` if that is later.
- */
-export function accessCodeExpiry(file: { readonly conference: { readonly endsOn: string } }, now: number): Date {
-  const end = Date.parse(`${file.conference.endsOn}T24:00:00Z`);
-  return new Date(Math.max(end, now) + DAYS_OF_GRACE * DAY);
+  return [{ ...warning, message, notes, noteCount: all.length }, ...ofLanguages];
 }
 
 export function agendaItemsOf(file: ConferenceFile): Item[] {

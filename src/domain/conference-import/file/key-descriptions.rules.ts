@@ -131,7 +131,7 @@ export const KEY_DESCRIPTIONS: Readonly<Record<string, Readonly<Record<string, s
       "Only the secretariat sees a `PREPARED` one. Delegations can answer an `OPEN` one until `closesAt`. Everybody sees the themes of a `PUBLISHED` one.",
     hasRegionalPreview:
       "Only counts for `CLOSED` and `PUBLISHED`: chairs already know the figures of their region, so totals are lower bounds where the difference would reveal answers. It shows nobody a figure.",
-    publishedFigures: "Only for `PUBLISHED`: what everybody outside the secretariat gets. Without it, `REGIONS`.",
+    publishedFigures: "Only for `PUBLISHED`: what everybody outside the secretariat gets. Without it, `TOTALS`.",
     "questions.text": "In at least one working language.",
     "questions.options": "`CHOICE` and `RANK` need at least two. `SCALE` needs two: the labels of 1 and 5.",
     answers: "Those that were submitted; not for `PREPARED`.",

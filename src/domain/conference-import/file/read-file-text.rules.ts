@@ -17,9 +17,11 @@ interface FileRecommendation {
 
 export interface FileText {
   readonly rows: readonly Structured[];
-  /** The paragraphs in each language, the original first. */
+  /** The paragraphs in each language, the original first. A language that does not match can lack the last ones. */
   readonly languages: readonly { readonly language: Language; readonly parts: readonly string[] }[];
-  /** False if the languages have different numbers of paragraphs, or too many. Each text is then one paragraph. */
+  /** The languages that have another number of paragraphs than the original. */
+  readonly unmatched: readonly Language[];
+  /** False if a language does not match, or if there are too many paragraphs. With too many, each text is one paragraph. */
   readonly isDivided: boolean;
   /** How many paragraphs the original has, also if it is not divided. */
   readonly count: number;
@@ -39,8 +41,16 @@ export function readFileText(recommendation: FileRecommendation): FileText {
   const first = divide(all, recommendation, isCounted);
   const second = first.isDivided || isCounted ? first : divide(all, recommendation, true);
   if (second.isDivided && (second === first || second.count > 1)) return second;
+  if (first.count <= MAX_PARAGRAPHS)
+    return { ...first, languages: first.languages.map((one) => ({ ...one, parts: fitted(one.parts, first.count) })) };
   const rows = [{ kind: ParagraphKind.OPERATIVE, level: ParagraphLevel.PARAGRAPH }];
-  return { ...first, rows, languages: all.map(({ language, text }) => ({ language, parts: [text] })), notes: [] };
+  const languages = all.map(({ language, text }) => ({ language, parts: [text] }));
+  return { ...first, rows, languages, unmatched: [], notes: [] };
+}
+
+/** Paragraphs that the original lacks become lines of its last one, so that no word is lost. */
+function fitted(parts: readonly string[], count: number): readonly string[] {
+  return parts.length <= count ? parts : [...parts.slice(0, count - 1), parts.slice(count - 1).join("\n")];
 }
 
 /** Returns the text of an amendment without the number that is printed before its paragraph anyway. */
@@ -69,6 +79,7 @@ function divide(
     const parts = index === 0 ? rows.map((row) => row.text) : readTranslation(one.text, rows);
     return { language: one.language, parts };
   });
-  const isDivided = rows.length <= MAX_PARAGRAPHS && languages.every(({ parts }) => parts.length === rows.length);
-  return { rows, languages, isDivided, count: rows.length, notes };
+  const unmatched = languages.flatMap(({ language, parts }) => (parts.length === rows.length ? [] : language));
+  const isDivided = rows.length <= MAX_PARAGRAPHS && unmatched.length === 0;
+  return { rows, languages, unmatched, isDivided, count: rows.length, notes };
 }

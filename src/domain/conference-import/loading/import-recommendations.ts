@@ -42,7 +42,8 @@ interface LanguageVersion {
 
 /**
  * Creates version 1 of each recommendation, without a submitter. The original is the English text, or the first
- * existing one of ar, fr, es. The other languages are CONFORMED, because the file comes from the secretariat.
+ * existing one of ar, fr, es. The other languages are CONFORMED, because the file comes from the secretariat, unless their
+ * paragraphs do not match.
  */
 export async function importRecommendations(
   tx: EntityManager,
@@ -70,8 +71,11 @@ export async function importRecommendations(
 function rowsOf({ file }: ImportedConference, delegations: ReadonlyMap<string, string>, item: RecommendationToImport) {
   const { agendaItemId, roundTableId, roundTableCode, number } = item;
   const { title, titles, state, proposedBy, sponsors } = item.recommendation;
-  const { rows, languages } = readFileText(item.recommendation);
-  const all = languages.map(({ language, parts }) => ({ locale: localeOf(language), parts }));
+  const { rows, languages, unmatched } = readFileText(item.recommendation);
+  const all = languages.map(({ language, parts }, index) => {
+    const ofTranslation = unmatched.includes(language) ? Conformity.DRAFT : Conformity.CONFORMED;
+    return { locale: localeOf(language), parts, conformity: index === 0 ? Conformity.ORIGINAL : ofTranslation };
+  });
   const original = all[0]!;
   const amendments = item.recommendation.amendments.map((one) => ({
     ...one,
@@ -111,13 +115,9 @@ function rowsOf({ file }: ImportedConference, delegations: ReadonlyMap<string, s
       number: index + 1,
       sponsoredById: null,
     })),
-    texts: all.map(({ locale, parts }) => ({
-      versionId,
-      locale,
-      text: joinText(parts),
-      filedById: null,
-      conformity: locale === original.locale ? Conformity.ORIGINAL : Conformity.CONFORMED,
-    })),
+    texts: all.flatMap(({ locale, parts, conformity }) =>
+      parts.length < rows.length ? [] : { versionId, locale, text: joinText(parts), filedById: null, conformity },
+    ),
     paragraphs,
     paragraphTexts,
     amendments: amendmentRows(amendments, { id, roundTableId }, amendable, delegations),

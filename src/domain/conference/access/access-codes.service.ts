@@ -9,6 +9,7 @@ import { lockOwnAccount } from "../../identity/open-sessions.js";
 import { markAsBadges } from "../../identity/write-access-codes.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { refuseInput, refuseViewer } from "../../refusals.js";
+import { Conference } from "../conference.entity.js";
 import {
   AccessCodeIssuedEvent,
   AccessCodesReissuedEvent,
@@ -43,20 +44,30 @@ export class ConferenceAccessCodeService {
 
   /** Issues an additional code. The participant's existing codes remain valid. */
   async issue(viewer: Viewer, participationId: string, expiresAt?: Date | null): Promise<IssuedCode> {
-    return this.forOwner(viewer, participationId, AccessCodeIssuedEvent, async (tx, { id, accountId }) => {
-      await requireFunctions(tx, "participationId", [id]);
-      return this.codes.issue(tx, accountId, expiryOrDefault(expiresAt), viewer.accountId);
-    });
+    return this.forOwner(
+      viewer,
+      participationId,
+      AccessCodeIssuedEvent,
+      async (tx, { id, accountId, conferenceId }) => {
+        await requireFunctions(tx, "participationId", [id]);
+        return this.codes.issue(tx, accountId, await expiryOfCodes(tx, conferenceId, expiresAt), viewer.accountId);
+      },
+    );
   }
 
   /**
    * Replaces all codes of a participant with a new one, for example after a badge was lost, and ends their sign-ins.
    */
   async reissue(viewer: Viewer, participationId: string, expiresAt?: Date | null): Promise<IssuedCode> {
-    return this.forOwner(viewer, participationId, AccessCodesReissuedEvent, async (tx, { id, accountId }) => {
-      await requireFunctions(tx, "participationId", [id]);
-      return this.codes.replace(tx, accountId, expiryOrDefault(expiresAt), viewer);
-    });
+    return this.forOwner(
+      viewer,
+      participationId,
+      AccessCodesReissuedEvent,
+      async (tx, { id, accountId, conferenceId }) => {
+        await requireFunctions(tx, "participationId", [id]);
+        return this.codes.replace(tx, accountId, await expiryOfCodes(tx, conferenceId, expiresAt), viewer);
+      },
+    );
   }
 
   /**
@@ -69,12 +80,12 @@ export class ConferenceAccessCodeService {
     const field = "participationIds";
     requireDistinct(field, ids, "Name each person only once.");
     if (ids.length > MAXIMUM_CODES) refuseInput("VALUE_OUT_OF_RANGE", field, `Name at most ${MAXIMUM_CODES} people.`);
-    const expiresAt = expiryOrDefault(request.expiresAt);
     const kind = request.replace ? AccessCodesReissuedEvent : AccessCodeIssuedEvent;
     return this.transactions.run(viewer, async (tx) => {
       const issued: BadgeCode[] = [];
       const owners = await lockOwners(tx, viewer, ids);
       await requireFunctions(tx, field, ids);
+      const expiresAt = await expiryOfCodes(tx, owners[0]!.conferenceId, request.expiresAt);
       // The viewer's own code comes first, or the others would count as issued before it was replaced.
       const rank = ({ accountId }: Participation): number => (accountId === viewer.accountId ? 0 : 1);
       for (const participation of owners.toSorted((one, other) => rank(one) - rank(other))) {
@@ -145,6 +156,22 @@ async function requireFunctions(tx: EntityManager, field: string, ids: readonly 
   if (!people[0]) return;
   const message = `${people[0].displayName} has no function left, and so no access. Add the person to a delegation or the staff first.`;
   refuseInput("VALUE_UNKNOWN", field, message, people);
+}
+
+async function expiryOfCodes(tx: EntityManager, conferenceId: string, requested?: Date | null): Promise<Date> {
+  if (requested) return expiryOrDefault(requested);
+  const conference = await tx.findOneByOrFail(Conference, { id: conferenceId });
+  const now = Date.now();
+  return new Date(Math.min(accessCodeExpiry({ conference }, now).getTime(), now + MAXIMUM_DAYS * DAY));
+}
+
+/** Returns when access codes expire: 14 days after the last day of the conference, or after `now` if that is later. */
+export function accessCodeExpiry(
+  { conference }: { readonly conference: { readonly endsOn: string } },
+  now: number,
+): Date {
+  const end = Date.parse(`${conference.endsOn}T24:00:00Z`);
+  return new Date(Math.max(end, now) + DEFAULT_DAYS * DAY);
 }
 
 /** Throws `InvalidInput` if the time has passed or is too far away. */

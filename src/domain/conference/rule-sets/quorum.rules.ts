@@ -19,15 +19,19 @@ export interface Attendance {
   readonly present: number;
   readonly accredited: number;
   readonly accreditedPresent: number;
+  /** Those that are present and may vote. */
+  readonly entitledPresent: number;
 }
 
 /** The state of a round table's quorum. Integers only, because it is stored in events. */
 export type QuorumCount = {
   readonly basis: QuorumBasis;
-  /** Number of delegations that the quorum is based on. `present` is how many of them are present. */
+  /** Number of delegations that the quorum is based on. `present` is how many of them are present and may vote. */
   readonly base: number;
   readonly present: number;
   readonly required: number;
+  /** How many more of them are present, but may not vote. They count for the opening of a sitting. Missing in older events. */
+  readonly withoutVote?: number;
 };
 
 /** Returns how many delegations must be present. `members`: number of delegations that the quorum is based on. */
@@ -45,9 +49,10 @@ export function hasQuorum(quorum: Quorum, members: number, counted: number): boo
 
 export function countQuorum(quorum: Quorum, attendance: Attendance): QuorumCount {
   const basis = quorum.basis ?? "MEMBERS";
-  const { members, present, accredited, accreditedPresent } = attendance;
-  const counted = basis === "MEMBERS" ? { base: members, present } : { base: accredited, present: accreditedPresent };
-  return { basis, ...counted, required: requiredPresence(quorum, counted.base) };
+  const { members, present, accredited, accreditedPresent, entitledPresent } = attendance;
+  const [base, inRoom] = basis === "MEMBERS" ? [members, present] : [accredited, accreditedPresent];
+  const required = requiredPresence(quorum, base);
+  return { basis, base, present: entitledPresent, required, withoutVote: inRoom - entitledPresent };
 }
 
 export function isMet({ present, required }: QuorumCount): boolean {
@@ -61,13 +66,15 @@ const sentence = (text: string): string => text.charAt(0).toUpperCase() + text.s
 
 /** Returns the state of the quorum as a sentence: how many delegations may still leave, or must still check in. */
 export function quorumMessage(count: QuorumCount): string {
-  const { base, present, required } = count;
-  const numbers = `Quorum: ${present} of ${base} present, ${required} required.`;
+  const { base, present, required, withoutVote } = count;
+  const others = withoutVote ? ` Present without the right to vote, and not counted: ${withoutVote}.` : "";
+  const numbers = `Quorum: ${present} of ${base} present, ${required} required.${others}`;
   const more = isMet(count) ? present - required + 1 : required - present;
   const delegations = more === 1 ? "delegation" : "delegations";
   if (required > base) return `${numbers} The round table has too few delegations to decide.`;
   if (present === 0 && required === 0) return `${numbers} No quorum is needed.`;
-  if (!isMet(count)) return `${numbers} ${sentence(inWords(more))} more ${delegations} must check in.`;
+  if (!isMet(count))
+    return `${numbers} ${sentence(inWords(more))} more ${delegations} must check in${withoutVote ? " or get that right" : ""}.`;
   return more > present
     ? `${numbers} The round table can decide.`
     : `${numbers} If ${inWords(more)} more ${delegations} ${more === 1 ? "leaves" : "leave"}, the round table cannot decide.`;

@@ -45,10 +45,12 @@ const RECORDED_SEATS = `
     CASE WHEN s.began_at >= counts_at THEN s.began_at END AS "beganAt",
     CASE WHEN s.ended_at < closes_at THEN s.ended_at END AS "endedAt", ${PRESENT_SEAT} AS "isPresent",
     (SELECT min(p.at) FROM seat o JOIN ${RECORDS} p ON p.seat_id = o.id
-     WHERE o.round_table_id = t.id AND o.delegation_id = s.delegation_id AND (is_counted OR o.id = s.id)) AS "firstCheckedInAt"
+     WHERE c.has_met AND o.round_table_id = t.id AND o.delegation_id = s.delegation_id AND (is_counted OR o.id = s.id)) AS "firstCheckedInAt"
   FROM round_table t
   CROSS JOIN LATERAL (
-    SELECT CASE WHEN t.state = 'CLOSED' THEN coalesce(t.closed_at, '-infinity') ELSE 'infinity' END AS closes_at) c
+    SELECT CASE WHEN t.state = 'CLOSED' THEN coalesce(t.closed_at, '-infinity') ELSE 'infinity' END AS closes_at,
+      t.state NOT IN ('SCHEDULED', 'CANCELLED')
+        OR EXISTS (SELECT FROM agenda_item WHERE round_table_id = t.id AND plenary_item_id IS NOT NULL) AS has_met) c
   CROSS JOIN LATERAL (
     SELECT coalesce(min(opened_at), c.closes_at) AS counts_at, count(*) > 0 AS has_ballot FROM ballot WHERE round_table_id = t.id) m
   JOIN ${SEATS} s ON s.round_table_id = t.id JOIN delegation d ON d.id = s.delegation_id
@@ -68,7 +70,7 @@ async function recordedSeatsOf(reader: Reader, roundTableIds: readonly string[])
   return groupByKey(roundTableIds, rows, ({ roundTableId }) => roundTableId);
 }
 
-/** Priorities need no check-in, and those of a region also count in the plenary. */
+/** Priorities need no check-in before the opening, and those of a region also count in the plenary. */
 const ANSWERING = `
   SELECT DISTINCT r.place AS "roundTableId", a.delegation_id AS id FROM (
     SELECT id, round_table_id AS place FROM ranking WHERE result IS NOT NULL

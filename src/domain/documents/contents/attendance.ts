@@ -120,7 +120,7 @@ const ATTENDANCE = parse(`query ($id: ID!, $locale: Locale!) {
     ${ROUND_TABLE}
     attendanceRecord {
       ${ATTENDANCE_COUNTS} ${SEATS}
-      calls { at present: correctedPresentCount members: memberCount }
+      calls { at present: presentCount members: memberCount }
     }
   }
 }`);

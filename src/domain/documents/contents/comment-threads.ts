@@ -79,7 +79,7 @@ function threadsOf(comments: readonly CommentData[]): Thread[] {
 
 const TEXT = parse(`query ($id: ID!, $locale: Locale!) {
   recommendation(id: $id) {
-    symbol title: correctedTitle(locale: $locale) agendaItem { roundTable { ${ROUND_TABLE} } }
+    symbol title(locale: $locale) agendaItem { roundTable { ${ROUND_TABLE} } }
     currentVersion { number originalLocale paragraphs: correctedParagraphs(locale: $locale) { paragraphId kind level number text } }
   }
 }`);

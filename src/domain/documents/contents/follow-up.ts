@@ -27,7 +27,7 @@ async function* actionsOf(query: Query, conclusionId: string): AsyncGenerator<Ac
 }
 
 const CONCLUSIONS = parse(`query ($id: ID!, $locale: Locale!) {
-  conference(id: $id) { ${CONFERENCE} followUp { number conclusions { id symbol title: correctedTitle(locale: $locale) } } }
+  conference(id: $id) { ${CONFERENCE} followUp { number conclusions { id symbol title(locale: $locale) } } }
 }`);
 
 /** The aliases are the columns. A page stays within the limit of rows even if its actions have all the reports that they may have. */

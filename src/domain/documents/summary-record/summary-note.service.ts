@@ -1,9 +1,10 @@
 import type { Transactions } from "../../../event-log/transactions.js";
-import { NotFound, StaleVersion } from "../../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../../platform/graphql/domain-errors.js";
 import { requireId, requireText } from "../../../platform/graphql/input.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { refuseViewer } from "../../refusals.js";
+import { requireVersion } from "../../require-seen.js";
 import { lockRoundTable } from "../../round-table/access.js";
 import { AgendaItem } from "../../round-table/agenda-items/agenda-item.entity.js";
 import type { RoundTable } from "../../round-table/round-table.entity.js";
@@ -31,7 +32,7 @@ export class SummaryNoteService {
       await tx.createQueryBuilder().insert().into(SummaryNote).values(empty).orIgnore().execute();
       const note = await tx.findOneOrFail(SummaryNote, { where, lock: { mode: "pessimistic_write" } });
       if (note.text === text) return roundTable;
-      if (note.version !== input.expectedVersion) refuse(new StaleVersion(note.version));
+      requireVersion(input.expectedVersion, note.version);
       await tx.update(SummaryNote, where, { text, version: note.version + 1, savedById });
       return roundTable;
     });

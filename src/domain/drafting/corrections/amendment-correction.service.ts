@@ -1,9 +1,7 @@
 import { In } from "typeorm";
 import type { Transaction, Transactions } from "../../../event-log/transactions.js";
-import { StaleVersion } from "../../../platform/graphql/domain-errors.js";
 import { requireDistinct, requireId, requireText } from "../../../platform/graphql/input.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
-import { refuse } from "../../../platform/kernel/refusal.js";
 import { Ballot } from "../../ballot/ballot.entity.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { RATES } from "../../quotas.rules.js";
@@ -19,6 +17,7 @@ import { MAX_TEXT_LENGTH } from "../../recommendation/paragraphs.rules.js";
 import { requireNotWithGroup } from "../../recommendation/require-not-with-group.js";
 import { MAX_TITLE_LENGTH } from "../../recommendation/text-input.js";
 import { refuseInput, refuseState, refuseViewer } from "../../refusals.js";
+import { requireVersion } from "../../require-seen.js";
 import { requireOpen } from "../../round-table/access.js";
 import { maySpeakForDelegation, viewerRoleOf } from "../../round-table/admission.policy.js";
 import { limitRate } from "../../round-table/limit-rate.js";
@@ -51,8 +50,7 @@ export class AmendmentCorrectionService {
       const group = await tx.findOneBy(DraftingGroup, { copyId: recommendation.id });
       const obstacle = obstacleToCorrection(amendment, all, await tx.findBy(Ballot, { amendmentId }), group);
       if (obstacle) refuseState(obstacle.reason, amendment.state, obstacle.message, obstacle.objects);
-      if (recommendation.currentVersion !== input.expectedVersion)
-        refuse(new StaleVersion(recommendation.currentVersion));
+      requireVersion(input.expectedVersion, recommendation.currentVersion);
       requireKnownChanges(amendment, texts);
       await limitRate(tx, access.admission, "drafting", RATES.drafting);
       return replaceAmendment(tx, locked, { id: uuidv7(), proposer, texts });

@@ -1,8 +1,6 @@
 import type { Transaction, Transactions } from "../../../event-log/transactions.js";
-import { StaleVersion } from "../../../platform/graphql/domain-errors.js";
 import { requireId } from "../../../platform/graphql/input.js";
 import { languageTag } from "../../../platform/graphql/locale.js";
-import { refuse } from "../../../platform/kernel/refusal.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { QUOTAS, RATES } from "../../quotas.rules.js";
 import { requireAmendable } from "../../recommendation/amendments/proposing/amendment-checks.js";
@@ -16,6 +14,7 @@ import { Recommendation } from "../../recommendation/recommendation.entity.js";
 import { hasSameWords } from "../../recommendation/translations/same-words.rules.js";
 import { type MergedTranslation, readCurrentText } from "../../recommendation/versions/text-versions.js";
 import { refuseInput, refuseState, requireRoom } from "../../refusals.js";
+import { requireVersion } from "../../require-seen.js";
 import { lockRow, requireNotOver } from "../../round-table/access.js";
 import { limitRate } from "../../round-table/limit-rate.js";
 import { EDITORIAL_CONTENT } from "./editorial-correction.audit.js";
@@ -43,7 +42,7 @@ export class EditorialCorrectionService {
       requireStaffWriter(admission, "An editorial correction");
       requireNotOver(roundTable);
       await requireAmendable(tx, text);
-      if (text.currentVersion !== input.expectedVersion) refuse(new StaleVersion(text.currentVersion));
+      requireVersion(input.expectedVersion, text.currentVersion);
       const count = await tx.countBy(EditorialCorrection, { recommendationId });
       requireRoom(
         "QUOTA_REACHED",

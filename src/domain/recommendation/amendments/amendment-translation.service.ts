@@ -1,18 +1,18 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction, Transactions } from "../../../event-log/transactions.js";
-import { StaleVersion } from "../../../platform/graphql/domain-errors.js";
 import { requireId, requireText } from "../../../platform/graphql/input.js";
 import type { Locale } from "../../../platform/graphql/locale.js";
-import { refuse } from "../../../platform/kernel/refusal.js";
 import { Conference } from "../../conference/conference.entity.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { refuseInput, refuseState, refuseViewer } from "../../refusals.js";
+import { requireSeen } from "../../require-seen.js";
 import { requireNotOver } from "../../round-table/access.js";
 import type { Recommendation } from "../recommendation.entity.js";
 import { joinText, MAX_TEXT_LENGTH } from "../paragraphs.rules.js";
 import { readWording } from "../reading/read-text.rules.js";
 import { MAX_TITLE_LENGTH } from "../text-input.js";
 import { readCurrentText } from "../versions/text-versions.js";
+import { requireSeenAmendment } from "./amendment-guards.js";
 import { AmendmentText } from "./amendment-text.entity.js";
 import { Amendment } from "./amendment.entity.js";
 import { AmendmentTranslatedEvent, idsOf } from "./amendment.events.js";
@@ -38,10 +38,11 @@ export class AmendmentTranslationService {
       if (!admission.isSecretariat) refuseViewer("SECRETARIAT_ONLY", "Only the secretariat can file translations.");
       const text = requireText("text", submitted, MAX_TEXT_LENGTH);
       await requireTranslatable(tx, recommendation, amendment, locale, roundTable.conferenceId);
+      await requireSeenAmendment(tx, recommendation, amendment, input);
       await fileAmendmentText(tx, recommendation, amendment, {
         locale,
         text,
-        expectedText,
+        expectedText: expectedText ?? "",
         by: admission.participationId,
       });
       return amendment;
@@ -52,7 +53,8 @@ export class AmendmentTranslationService {
 interface FiledText {
   readonly locale: Locale;
   readonly text: string;
-  readonly expectedText?: string | null | undefined;
+  /** Without it, the caller has checked what the translation replaces. */
+  readonly expectedText?: string;
   /** The participation. */
   readonly by: string;
 }
@@ -70,8 +72,9 @@ export async function fileAmendmentText(
   const translation = { locale, ...textColumnsFor(id, translate(recommendation, changes, targets, text)) };
   const existing = await tx.findOneBy(AmendmentText, { amendmentId: id, locale });
   if (existing?.text === translation.text) return translation.text;
-  if (expectedText != null && expectedText !== (existing?.text ?? ""))
-    refuse(new StaleVersion(recommendation.currentVersion));
+  const refusal = { version: recommendation.currentVersion };
+  if (expectedText !== undefined)
+    requireSeen({ field: "expectedText", sent: expectedText, current: existing?.text ?? "", refusal });
   // Translations of the amendments to this one refer to the old text.
   await deleteTexts(tx, id, locale);
   await tx.insert(AmendmentText, { amendmentId: id, ...translation, filedById: by });

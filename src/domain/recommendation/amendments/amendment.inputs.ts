@@ -1,4 +1,4 @@
-import { Field, ID, InputType } from "type-graphql";
+import { Field, ID, InputType, Int } from "type-graphql";
 import { Locale } from "../../../platform/graphql/locale.js";
 import { ContradictionRuling } from "./amendment.enums.js";
 
@@ -48,17 +48,31 @@ export class RuleOnAlternativesInput {
   areAlternatives!: boolean;
 }
 
-@InputType({ description: "Input for accepting an amendment." })
-export class AcceptAmendmentInput {
+@InputType()
+abstract class SeenAmendmentInput {
   @Field(() => ID, { description: "The amendment." })
   amendmentId!: string;
+
+  @Field(() => String, {
+    nullable: true,
+    description:
+      "The `wordingHash` that the sender has read; that of the first wording if omitted. Another one gives WORDING_CHANGED.",
+  })
+  wordingHash?: string | null;
+
+  @Field(() => Int, {
+    nullable: true,
+    description:
+      "The number of the version of the text that the sender has read. Another one gives NEW_VERSION. It can be omitted while the amendment has the words with which it was proposed.",
+  })
+  expectedVersion?: number | null;
 }
 
-@InputType({ description: "Input for filing a translation of an amendment." })
-export class FileAmendmentTranslationInput {
-  @Field(() => ID, { description: "The amendment." })
-  amendmentId!: string;
+@InputType({ description: "Input for accepting an amendment." })
+export class AcceptAmendmentInput extends SeenAmendmentInput {}
 
+@InputType({ description: "Input for filing a translation of an amendment." })
+export class FileAmendmentTranslationInput extends SeenAmendmentInput {
   @Field(() => Locale, {
     description:
       "The language of the translation: a working language of the conference, but not the language of the original.",
@@ -73,8 +87,7 @@ export class FileAmendmentTranslationInput {
 
   @Field(() => String, {
     nullable: true,
-    description:
-      "The filed translation that the user has seen, or an empty text if there was none. If another one has been filed since, the mutation returns `StaleVersion`. If omitted, it is replaced.",
+    description: "The filed translation that this one replaces; none if omitted. Another one gives `StaleVersion`.",
   })
   expectedText?: string | null;
 }

@@ -99,11 +99,8 @@ export class AmendmentMutations {
     AcceptAmendment,
     "Accepts an amendment without a vote. When all sponsors of the recommendation have accepted it, the recommendation gets a new version. An amendment to another amendment is accepted by the delegation that proposed the other one.",
   )
-  async acceptAmendment(
-    @input(AcceptAmendmentInput) { amendmentId }: AcceptAmendmentInput,
-    @currentViewer viewer: Viewer,
-  ) {
-    return AcceptAmendment.success({ amendment: await this.amendments.accept(viewer, amendmentId) });
+  async acceptAmendment(@input(AcceptAmendmentInput) input: AcceptAmendmentInput, @currentViewer viewer: Viewer) {
+    return AcceptAmendment.success({ amendment: await this.amendments.accept(viewer, input) });
   }
 
   @mutation(

@@ -13,6 +13,7 @@ import { sponsorsOf } from "../sponsorship.service.js";
 import { hadOnlyUndoneAgreements } from "../undone-agreements.js";
 import { maySpeakForDelegation, viewerRoleOf } from "../../round-table/admission.policy.js";
 import { requireChair, requireNotOver, requireOpen } from "../../round-table/access.js";
+import { requireSeenAmendment } from "./amendment-guards.js";
 import {
   AmendmentAcceptedEvent,
   AmendmentDisownedEvent,
@@ -20,7 +21,12 @@ import {
   AmendmentWithdrawnEvent,
   idsOf,
 } from "./amendment.events.js";
-import type { RuleOnAlternativesInput, RuleOnAmendmentInput, WithdrawAmendmentInput } from "./amendment.inputs.js";
+import {
+  AcceptAmendmentInput,
+  type RuleOnAlternativesInput,
+  type RuleOnAmendmentInput,
+  type WithdrawAmendmentInput,
+} from "./amendment.inputs.js";
 import { AmendmentWithdrawal } from "./amendment-withdrawal.entity.js";
 import { handOverOpposition } from "./positions/stored-positions.js";
 import { requireApplicable } from "./adoption/require-applicable.js";
@@ -99,8 +105,8 @@ export class AmendmentService {
    * sponsor that proposed the amendment counts as having accepted it. Safe to repeat. A repeated call can also complete
    * the acceptance, if the last sponsor that had not accepted has withdrawn its sponsorship.
    */
-  async accept(viewer: Viewer, amendmentId: string): Promise<Amendment> {
-    return this.withLockedAmendment(viewer, amendmentId, async (tx, { access, recommendation, amendment }) => {
+  async accept(viewer: Viewer, input: AcceptAmendmentInput): Promise<Amendment> {
+    return this.withLockedAmendment(viewer, input.amendmentId, async (tx, { access, recommendation, amendment }) => {
       const acceptors = await this.acceptors(tx, amendment);
       const { admission, roundTable } = access;
       const own = admission.seat?.delegationId;
@@ -121,6 +127,7 @@ export class AmendmentService {
           amendment,
           "An adopted amendment contradicts this one. The chair decides first.",
         );
+      await requireSeenAmendment(tx, recommendation, amendment, input);
       const added: unknown[] = await tx.query(
         "INSERT INTO amendment_acceptance (amendment_id, delegation_id, accepted_by_id) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING RETURNING delegation_id",
         [amendment.id, own, admission.participationId],

@@ -1,11 +1,13 @@
 /** The caller must have locked the recommendation, or have the write lock of the round table. */
-import type { FindOptionsWhere } from "typeorm";
+import type { EntityManager, FindOptionsWhere } from "typeorm";
 import type { Transaction } from "../../../event-log/transactions.js";
+import { ErrorReason } from "../../error-reason.enums.js";
 import { NoticeKind } from "../../notices/notice.entity.js";
 import { notifyDelegations } from "../../notices/notify-about-corrections.js";
 import { refuseState } from "../../refusals.js";
 import { forgetTranslations } from "../../translation/stored-translations.js";
 import type { Paragraph } from "../paragraphs.rules.js";
+import { Recommendation } from "../recommendation.entity.js";
 import { Proposal } from "./proposal.entity.js";
 import { ProposalLapseCause, ProposalState } from "./proposal.enums.js";
 import { ProposalEndedEvent } from "./proposal.events.js";
@@ -27,6 +29,18 @@ export async function endProposal(tx: Transaction, proposal: Proposal, end: End)
 export function requireWaiting(proposal: Proposal): void {
   if (proposal.state !== ProposalState.WAITING)
     refuseState("PROPOSAL_ENDED", proposal, `The proposal is ${proposal.state} and waits no longer.`);
+}
+
+/** A change that was proposed in another language holds up what an amendment would. */
+export async function requireNoWaitingProposal(
+  tx: EntityManager,
+  text: Recommendation,
+  reason: ErrorReason,
+): Promise<void> {
+  const waiting = await readWaiting(tx, { recommendationId: text.id });
+  if (waiting.length === 0) return;
+  const message = `Changes to ${text.symbol} that were proposed in another language wait for their wording: ${waiting.length}. Word each with saveTranslation, or use declineProposal.`;
+  refuseState(reason, text.state, message, waiting);
 }
 
 export async function lapseProposals(tx: Transaction, of: Selection, lapseCause: ProposalLapseCause): Promise<void> {
@@ -55,6 +69,6 @@ export async function adaptProposals(
   }
 }
 
-function readWaiting(tx: Transaction, of: Selection): Promise<Proposal[]> {
+function readWaiting(tx: EntityManager, of: Selection): Promise<Proposal[]> {
   return tx.find(Proposal, { where: { ...of, state: ProposalState.WAITING }, order: { id: "ASC" } });
 }

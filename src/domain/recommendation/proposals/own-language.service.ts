@@ -1,6 +1,6 @@
 import { type EntityManager, Not } from "typeorm";
 import type { Transaction, Transactions } from "../../../event-log/transactions.js";
-import { NotFound, StaleVersion } from "../../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../../platform/graphql/domain-errors.js";
 import { requireId, requireText } from "../../../platform/graphql/input.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
@@ -8,6 +8,7 @@ import { Conference } from "../../conference/conference.entity.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { QUOTAS, RATES } from "../../quotas.rules.js";
 import { refuseInput, refuseViewer, requireRoom } from "../../refusals.js";
+import { requireVersion } from "../../require-seen.js";
 import { lockRow, requireNotOver, requireOpen, type RoundTableAccess } from "../../round-table/access.js";
 import { requireActingDelegation } from "../../round-table/acting-delegation.js";
 import { maySpeakForDelegation, viewerRoleOf } from "../../round-table/admission.policy.js";
@@ -43,8 +44,7 @@ export class OwnLanguageService {
       const { delegationId } = await requireActingDelegation(tx, admission, null, "propose amendments");
       requireOpen(roundTable);
       await requireAmendable(tx, recommendation);
-      if (recommendation.currentVersion !== input.expectedVersion)
-        refuse(new StaleVersion(recommendation.currentVersion));
+      requireVersion(input.expectedVersion, recommendation.currentVersion);
       await limitRate(tx, admission, "drafting", RATES.drafting);
       const text = await readCurrentText(tx, recommendation);
       const { workingLanguages } = await tx.findOneByOrFail(Conference, { id: roundTable.conferenceId });

@@ -31,7 +31,7 @@ registerEnumType(ProposalLapseCause, {
   description: "Why a proposal can no longer become an amendment.",
   valuesConfig: {
     PARAGRAPH_DELETED: { description: "The paragraph that it replaces is no longer in the text." },
-    TEXT_PUT_TO_VOTE: { description: "A ballot on the whole text was opened." },
+    TEXT_PUT_TO_VOTE: { description: "Only up to release 0.6.0: a ballot on the whole text was opened." },
     TEXT_ENDED: { description: "The text was withdrawn, removed, merged, or decided by a motion." },
     ROUND_TABLE_CLOSED: { description: "The round table was closed." },
     SEAT_ENDED: { description: "Its delegation no longer has a seat at the round table." },

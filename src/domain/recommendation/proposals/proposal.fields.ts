@@ -59,7 +59,7 @@ export class ProposalResolver {
 export class RecommendationProposalsResolver {
   @shareable
   @FieldResolver(() => [Proposal], {
-    description: `The proposals that wait for their wording, the oldest first; at most ${QUOTAS.waitingProposals}. They block nothing, so show them to the chair before their paragraph is agreed, and before the vote on the text, with which they lapse.`,
+    description: `The proposals that wait for their wording, the oldest first; at most ${QUOTAS.waitingProposals}. The ballot on the text and a merge wait until each is worded or declined.`,
   })
   waitingProposals(@Root() { id }: Recommendation, @Ctx() context: Context): Promise<Proposal[]> {
     return context.load(waitingProposalsOf, id);

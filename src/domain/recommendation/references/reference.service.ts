@@ -1,10 +1,9 @@
 import type { EntityManager } from "typeorm";
 import type { Transactions } from "../../../event-log/transactions.js";
-import { StaleVersion } from "../../../platform/graphql/domain-errors.js";
 import { requireDistinct, requireId } from "../../../platform/graphql/input.js";
-import { refuse } from "../../../platform/kernel/refusal.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { refuseInput } from "../../refusals.js";
+import { requireVersion } from "../../require-seen.js";
 import { lockRow, requireChair, requireNotOver } from "../../round-table/access.js";
 import { requireAmendable } from "../amendments/proposing/amendment-checks.js";
 import { readTranslations } from "../amendments/adoption/merge-translations.js";
@@ -45,8 +44,7 @@ export class ReferenceService {
       requireChair(admission, "Correcting a reference");
       requireNotOver(roundTable);
       await requireAmendable(tx, recommendation);
-      if (recommendation.currentVersion !== input.expectedVersion)
-        refuse(new StaleVersion(recommendation.currentVersion));
+      requireVersion(input.expectedVersion, recommendation.currentVersion);
       const before = await readCurrentText(tx, recommendation);
       const text = citingText(before.version, before.paragraphs);
       const corrections = requireCorrections(text, input.corrections);

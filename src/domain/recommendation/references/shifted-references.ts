@@ -1,6 +1,8 @@
 import type { Context } from "../../../platform/graphql/context.js";
+import { refuseState } from "../../refusals.js";
 import { paragraphNumbers } from "../numbering.rules.js";
 import type { Paragraph } from "../paragraphs.rules.js";
+import { Recommendation } from "../recommendation.entity.js";
 import { readOriginal } from "../versions/read-original.js";
 import type { RecommendationVersion } from "../versions/recommendation-version.entity.js";
 import type { ShiftedReferenceObject } from "./reference.types.js";
@@ -41,6 +43,15 @@ export async function shiftedBy(
   const known = new Set(shiftedReferences(before).map(keyOf));
   const shifted = shiftedReferences({ ...before, paragraphs, meant }).filter((one) => !known.has(keyOf(one)));
   return toObjects(shifted, before.paragraphs);
+}
+
+/** A text must not be adopted while one of its numbers leads to another paragraph than it meant, or to none. */
+export function requireNoShiftedReference(recommendation: Recommendation, text: CitingText): void {
+  const [first, ...others] = text.meant.length > 0 ? toObjects(shiftedReferences(text), text.paragraphs) : [];
+  if (!first) return;
+  const more = others.length > 0 ? `, and so do ${others.length} more` : "";
+  const message = `The reference in “${first.phrase}” no longer leads to the paragraph that it meant${more}. Correct or keep each of currentVersion.shiftedReferences with correctReferences.`;
+  refuseState("REFERENCES_PENDING", recommendation, message);
 }
 
 export function citingText(version: RecommendationVersion, paragraphs: readonly Paragraph[]): CitingText {

@@ -13,8 +13,7 @@ export class ParagraphTranslationInput {
 
   @Field(() => String, {
     nullable: true,
-    description:
-      "The filed translation that the user has seen, or an empty text if there was none. If another one has been filed since, the mutation returns `StaleVersion`. If omitted, it is replaced.",
+    description: "The filed translation that this one replaces; none if omitted. Another one gives `StaleVersion`.",
   })
   expectedText?: string | null;
 }
@@ -33,7 +32,7 @@ export class FileTranslationInput {
   @Field(() => Int, {
     nullable: true,
     description:
-      "How many `corrigenda` of the adopted text the user has seen. They change its words, but not its version. If it has another number of them, the mutation returns `StaleVersion`. If omitted, the translation counts as one of the present words.",
+      "How many `corrigenda` of the adopted text the sender has read; 0 if omitted. They change its words, but not its version. Another number gives `StaleVersion`.",
   })
   expectedCorrigendumCount?: number | null;
 
@@ -65,7 +64,7 @@ export class FileTranslationInput {
 
   @Field(() => String, {
     nullable: true,
-    description: "The filed title that the user has seen. It is compared like `expectedText` of a paragraph.",
+    description: "The filed title that `title` replaces; none if omitted. Another one gives `StaleVersion`.",
   })
   expectedTitle?: string | null;
 
@@ -81,4 +80,11 @@ export class FileTranslationInput {
       "If true, a conformed translation is replaced in a new version of the text, which is otherwise the same. The new translation must be checked again, so `isConformed` must be false. Refused while a ballot on the text is open or not declared.",
   })
   replacesConformed?: boolean | null;
+
+  @Field(() => String, {
+    nullable: true,
+    description:
+      "The filed paragraphs that the sender has read, with blank lines between them; none if omitted. Others give `StaleVersion` if `text` replaces them, or if `isConformed` would call a colleague's draft checked without sending it.",
+  })
+  expectedText?: string | null;
 }

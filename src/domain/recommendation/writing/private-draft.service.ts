@@ -8,11 +8,14 @@ import { refuse } from "../../../platform/kernel/refusal.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { QUOTAS, RATES } from "../../quotas.rules.js";
 import { refuseState, refuseViewer, requireRoom } from "../../refusals.js";
+import { requireVersion } from "../../require-seen.js";
 import { type LockMode, lockRow, requireItemNotOver, requireNotOver } from "../../round-table/access.js";
 import { type Admission, maySpeakForDelegation } from "../../round-table/admission.policy.js";
 import { AgendaItem } from "../../round-table/agenda-items/agenda-item.entity.js";
 import { limitRate } from "../../round-table/limit-rate.js";
+import { requireLocale } from "../../round-table/require-locale.js";
 import { requireStaffWriter } from "../chairs-text.js";
+import { wordsOfText } from "../proposal.service.js";
 import { insertText, requireTopic } from "../versions/insert-text.js";
 import type { ParagraphContent } from "../paragraphs.rules.js";
 import { Recommendation, RecommendationState } from "../recommendation.entity.js";
@@ -35,11 +38,11 @@ export class PrivateDraftService {
   async create(viewer: Viewer, input: inputs.CreatePrivateDraftInput): Promise<PrivateDraft> {
     const agendaItemId = requireId(input.agendaItemId);
     const title = requireText("title", input.title, MAX_TITLE_LENGTH);
-    const locale = input.locale ?? Locale.EN;
     const topicId = input.topicId == null ? null : requireId(input.topicId);
     return this.transactions.run(viewer, async (tx) => {
       const { row: item, roundTable, admission } = await lockRow(tx, viewer, AgendaItem, agendaItemId, "write");
       const delegationId = requireOwner(admission, input.isChairsText === true);
+      const locale = await requireLocale(tx, roundTable.id, input.locale, wordsOfText(input));
       const paragraphs = readDraftText(input, locale, []);
       requireNotOver(roundTable);
       requireItemNotOver(item);
@@ -80,7 +83,7 @@ export class PrivateDraftService {
   async propose(viewer: Viewer, input: inputs.ProposePrivateDraftInput): Promise<Recommendation> {
     return this.transactions.run(viewer, async (tx) => {
       const { row: draft, ...access } = await lockDraft(tx, viewer, input.draftId, "write");
-      if (draft.version !== input.expectedVersion) refuse(new StaleVersion(draft.version));
+      requireVersion(input.expectedVersion, draft.version);
       if (draft.recommendationId)
         return (await tx.findOneBy(Recommendation, { id: draft.recommendationId })) ?? refuse(new NotFound());
       const { id: draftId, version: number, delegationId, topicId, locale } = requireNotEnded(draft);
@@ -109,7 +112,7 @@ export class PrivateDraftService {
       const { row: draft } = await lockDraft(tx, viewer, input.draftId);
       if (draft.endedAt && !draft.recommendationId) return draft.id;
       requireNotEnded(draft);
-      if (draft.version !== input.expectedVersion) refuse(new StaleVersion(draft.version));
+      requireVersion(input.expectedVersion, draft.version);
       await endDraft(tx, draft.id, null);
       return draft.id;
     });

@@ -37,10 +37,7 @@ export class AttendanceCall {
   @Column({ type: "integer" })
   members!: number;
 
-  @Field(() => Int, {
-    name: "presentCount",
-    description: "Number of member delegations that were present after the attendance call.",
-  })
+  /** The member delegations that were present after it. `presentCount` leaves out later corrections. */
   @Column({ type: "integer" })
   present!: number;
 

@@ -33,9 +33,9 @@ export class AttendanceCallResolver {
   @shareable
   @FieldResolver(() => Int, {
     description:
-      "`presentCount` without the delegations whose check-in was corrected later. The attendance list prints it.",
+      "Number of member delegations that were present after the attendance call, without those whose check-in was corrected later.",
   })
-  async correctedPresentCount(@Root() { id, present }: AttendanceCall, @Ctx() context: Context): Promise<number> {
+  async presentCount(@Root() { id, present }: AttendanceCall, @Ctx() context: Context): Promise<number> {
     return Math.max(0, present - (await context.load(mistakenCounts, id)));
   }
 }
@@ -80,7 +80,7 @@ export class RoundTableQuorumResolver {
   @FieldResolver(() => [EarlyCheckIn], {
     nullable: true,
     description:
-      "What `callAttendance` with `clearsEarlyCheckIns` would clear, in the order of the delegations. Days are those of the conference's time zone. Empty once the round table has opened or met in a split; null except for staff.",
+      "The check-ins that the opening or the next `callAttendance` will clear, in the order of the delegations. Days are those of the conference's time zone. Empty once the round table has opened or met in a split; null except for staff.",
   })
   async earlyCheckIns(@Root() { id }: RoundTable, @Ctx() context: Context): Promise<EarlyCheckIn[] | null> {
     return (await viewerRoleIn(context, id)) === "STAFF" ? context.load(earlyCheckInsOf, id) : null;

@@ -12,7 +12,7 @@ export interface PresenceAnswer {
   readonly isPresent: boolean;
 }
 
-const RANKS = ["HEAD", "ALTERNATE", "DELEGATE", "ADVISER"];
+export const RANKS = ["HEAD", "ALTERNATE", "DELEGATE", "ADVISER"];
 
 const isCheckedIn = ({ newest }: RosteredDelegate): boolean => newest % 2 === 1;
 

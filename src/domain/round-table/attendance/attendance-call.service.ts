@@ -13,10 +13,10 @@ import { presenceChanges, type RosteredDelegate } from "./attendance-call.rules.
 import { AttendanceCall } from "./attendance-call.entity.js";
 import { type CheckIn, lastStayToCorrect } from "./check-ins.rules.js";
 import { correctCopies, lockWithRegions } from "./correct-copies.js";
-import { earlyEntriesOf } from "./early-check-ins.js";
+import { beginDay, earlyEntriesOf } from "./early-check-ins.js";
 import { readCheckIns, readLastTakingPart } from "../read-check-ins.js";
 import { type CallEntry, recordAttendanceCall } from "./record-attendance-call.js";
-import { type RoundTable, RoundTableState } from "../round-table.entity.js";
+import { RoundTableState } from "../round-table.entity.js";
 import { Seat } from "../seats/seat.entity.js";
 
 const MAXIMUM_ENTRIES = 400;
@@ -37,21 +37,24 @@ export class AttendanceCallService {
   async call(viewer: Viewer, input: CallAttendanceInput): Promise<AttendanceCall> {
     const roundTableId = requireId(input.roundTableId);
     const requests = readEntries(input);
-    const { clearsEarlyCheckIns } = input;
     return this.transactions.run(viewer, async (tx) => {
       const { roundTable, admission, regionIds } = requests.some(({ correctsAttendance }) => correctsAttendance)
         ? await lockWithRegions(tx, viewer, roundTableId)
         : { ...(await lockRoundTable(tx, viewer, roundTableId, "write")), regionIds: [] };
       requireChair(admission, "Calling attendance");
       requireNotOver(roundTable);
-      if (clearsEarlyCheckIns) requireClearing(roundTable, requests);
-      else requireValidEntries(requests);
+      requireValidEntries(requests, roundTable.state === RoundTableState.SCHEDULED ? 0 : 1);
       const count = await tx.countBy(AttendanceCall, { roundTableId });
       requireRoom("QUOTA_REACHED", count, QUOTAS.attendanceCalls, "A round table can have {quota} attendance calls.");
-      const entries = await (clearsEarlyCheckIns
-        ? earlyEntriesOf(tx, roundTable)
-        : entriesOf(tx, roundTableId, requests));
       const calledById = admission.participationId;
+      const early = await earlyEntriesOf(tx, roundTable);
+      if (early.length > 0 || requests.length === 0) {
+        const clearing = await recordAttendanceCall(tx, { id: uuidv7(), roundTable, calledById, entries: early });
+        if (requests.length === 0) return clearing;
+      }
+      if (roundTable.state === RoundTableState.SUSPENDED && !roundTable.splitItemId)
+        await beginDay(tx, roundTable, calledById);
+      const entries = await entriesOf(tx, roundTableId, requests);
       if (regionIds.length > 0) await correctCopies(tx, regionIds, entries, calledById);
       return recordAttendanceCall(tx, { id: uuidv7(), roundTable, calledById, entries });
     });
@@ -67,9 +70,9 @@ function readEntries({ entries }: CallAttendanceInput): EntryRequest[] {
   }));
 }
 
-function requireValidEntries(entries: readonly EntryRequest[]): void {
-  if (entries.length === 0 || entries.length > MAXIMUM_ENTRIES)
-    refuseInput("VALUE_OUT_OF_RANGE", "entries", `List 1 to ${MAXIMUM_ENTRIES} delegations.`);
+function requireValidEntries(entries: readonly EntryRequest[], minimum: number): void {
+  if (entries.length < minimum || entries.length > MAXIMUM_ENTRIES)
+    refuseInput("VALUE_OUT_OF_RANGE", "entries", `List ${minimum} to ${MAXIMUM_ENTRIES} delegations.`);
   const delegationIds = entries.map((one) => one.delegationId);
   requireDistinct("entries", delegationIds, "List each delegation only once.");
   if (entries.some(({ isPresent, correctsAttendance }) => isPresent && correctsAttendance))
@@ -78,13 +81,6 @@ function requireValidEntries(entries: readonly EntryRequest[]): void {
       "entries",
       "`correctsAttendance` takes back a check-in. Send it with `isPresent: false`.",
     );
-}
-
-function requireClearing(roundTable: RoundTable, entries: readonly EntryRequest[]): void {
-  if (entries.length > 0)
-    refuseInput("VALUES_CONFLICT", "entries", "`clearsEarlyCheckIns` makes its own entries. Send an empty list.");
-  if (roundTable.state !== RoundTableState.SCHEDULED)
-    refuseState("ROUND_TABLE_STATE", roundTable, "The round table has opened. Use `correctsAttendance` on an entry.");
 }
 
 async function entriesOf(

@@ -30,15 +30,6 @@ export function lastStayToCorrect(checkIns: readonly CheckIn[], tookPartAt: Date
   return hasDelegateAgreed || isConfirmed(first, tookPartAt) ? null : stay;
 }
 
-/** Of the check-ins of earlier days, returns those that are open, and those after which the delegation has not taken part. */
-export function earlyCheckIns(
-  checkIns: readonly CheckIn[],
-  tookPartAt: Date | undefined,
-): { open: CheckIn[]; correctable: CheckIn[] } {
-  const early = checkIns.filter(({ isOfEarlierDay, isCorrected }) => isOfEarlierDay && !isCorrected);
-  return { open: early.filter(isOpen), correctable: early.filter((checkIn) => !isConfirmed(checkIn, tookPartAt)) };
-}
-
 /** Returns the check-ins at a region that a split or a move made during these of the plenary, unless the delegation has taken part since. */
 export function copiesToCorrect(
   checkIns: readonly CheckIn[],

@@ -1,18 +1,40 @@
 import { type EntityManager, In, IsNull, Not } from "typeorm";
-import type { Transaction } from "../../../event-log/transactions.js";
-import type { Reader } from "../../../platform/database/database.js";
+import { Transaction } from "../../../event-log/transactions.js";
+import type { Reader } from "../../../platform/database/merged-reads.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { AgendaItem } from "../agenda-items/agenda-item.entity.js";
-import { earlyCheckIns } from "./check-ins.rules.js";
-import { readCheckIns, readLastTakingPart } from "../read-check-ins.js";
-import { type CallEntry, entryEnding, recordAttendanceCall } from "./record-attendance-call.js";
+import { readCheckIns } from "../read-check-ins.js";
 import { RoundTable, RoundTableState } from "../round-table.entity.js";
-import type { EarlyCheckIn } from "./early-check-in.types.js";
+import { type CheckIn, isOpen } from "./check-ins.rules.js";
+import { EarlyCheckIn } from "./early-check-in.types.js";
+import { type CallEntry, entryEnding, recordAttendanceCall } from "./record-attendance-call.js";
+import { checkOutDelegates } from "./set-presence.js";
 
-/** Clears the check-ins of earlier days in an attendance call, if there are any. The round table must be locked for writing. */
-export async function clearEarlyCheckIns(tx: Transaction, roundTable: RoundTable, calledById: string): Promise<void> {
-  const entries = await earlyEntriesOf(tx, roundTable);
+/** A check-in counts for its own day, and before the first opening only if the delegate stays for it. */
+
+/**
+ * Checks out whoever checked in on an earlier day. Before its first meeting, these check-ins also leave the attendance, and so do
+ * those that have ended. The round table must be locked for writing. Returns the number of delegations that are no longer present.
+ */
+export async function beginDay(tx: Transaction, roundTable: RoundTable, calledById: string): Promise<number> {
+  if (await hasMet(tx, roundTable)) {
+    const early = [...(await readCheckIns(tx, roundTable.id)).values()].flat().filter(isEarlyAndOpen);
+    await checkOutDelegates(
+      tx,
+      roundTable.id,
+      early.map(({ delegateId }) => delegateId),
+      "SESSION_END",
+    );
+    return 0;
+  }
+  const entries = await entriesClearing(tx, roundTable, (checkIn) => checkIn.isOfEarlierDay || !isOpen(checkIn));
   if (entries.length > 0) await recordAttendanceCall(tx, { id: uuidv7(), roundTable, calledById, entries });
+  return entries.filter(({ isPresent, changes }) => !isPresent && changes.length > 0).length;
+}
+
+/** Returns the entries that clear the check-ins of earlier days; none once the round table has met. */
+export async function earlyEntriesOf(tx: EntityManager, roundTable: RoundTable): Promise<(CallEntry & EarlyCheckIn)[]> {
+  return (await hasMet(tx, roundTable)) ? [] : entriesClearing(tx, roundTable, isEarlyAndOpen);
 }
 
 export function earlyCheckInsOf(reader: Reader, roundTableIds: readonly string[]): Promise<EarlyCheckIn[][]> {
@@ -24,20 +46,21 @@ export function earlyCheckInsOf(reader: Reader, roundTableIds: readonly string[]
   });
 }
 
-/** Returns the entries that clear the check-ins of earlier days. Once a round table has met, these are its attendance. */
-export async function earlyEntriesOf(
+const isEarlyAndOpen = (checkIn: CheckIn): boolean => checkIn.isOfEarlierDay && isOpen(checkIn);
+
+/** A region that lacks the quorum to open meets in a split all the same. */
+async function hasMet(tx: EntityManager, { id, state }: RoundTable): Promise<boolean> {
+  if (state !== RoundTableState.SCHEDULED) return true;
+  return tx.existsBy(AgendaItem, { roundTableId: id, plenaryItemId: Not(IsNull()) });
+}
+
+async function entriesClearing(
   tx: EntityManager,
-  { id, state }: RoundTable,
+  { id }: RoundTable,
+  isCleared: (checkIn: CheckIn) => boolean,
 ): Promise<(CallEntry & EarlyCheckIn)[]> {
-  if (state !== RoundTableState.SCHEDULED) return [];
-  // A region that lacks the quorum to open meets in a split all the same.
-  if (await tx.existsBy(AgendaItem, { roundTableId: id, plenaryItemId: Not(IsNull()) })) return [];
-  const early = [...(await readCheckIns(tx, id))].filter(([, own]) => own[0]!.isOfEarlierDay);
-  if (early.length === 0) return [];
-  const tookPartAt = await readLastTakingPart(tx, id);
-  return early.flatMap(([delegationId, own]) => {
-    const { open, correctable: corrected } = earlyCheckIns(own, tookPartAt.get(delegationId));
-    const first = own.find((checkIn) => open.includes(checkIn) || corrected.includes(checkIn));
-    return first ? { ...entryEnding(own, open, corrected), checkedInAt: first.at } : [];
+  return [...(await readCheckIns(tx, id)).values()].flatMap((own) => {
+    const cleared = own.filter((checkIn) => !checkIn.isCorrected && isCleared(checkIn));
+    return cleared[0] ? { ...entryEnding(own, cleared.filter(isOpen), cleared), checkedInAt: cleared[0].at } : [];
   });
 }

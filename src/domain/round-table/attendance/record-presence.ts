@@ -7,8 +7,9 @@ import { NotFound } from "../../../platform/graphql/domain-errors.js";
 import type { Outcome } from "../../../platform/kernel/batch-queue.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { outcomeOf, refuse } from "../../../platform/kernel/refusal.js";
+import { dayOf } from "../../conference/clock-times.rules.js";
 import { DelegationKind } from "../../conference/delegations/delegation.entity.js";
-import { ACCREDITED_DELEGATION } from "../../conference/delegations/delegation.policy.js";
+import { ACCREDITED_DELEGATION, ENTITLED_DELEGATION } from "../../conference/delegations/delegation.policy.js";
 import { RATE_MINUTES, RATES } from "../../quotas.rules.js";
 import { refuseViewer, requireRoom } from "../../refusals.js";
 import { acquireRoundTableLock, requireNotOver } from "../access.js";
@@ -29,6 +30,8 @@ export interface PresenceRequest {
 interface PresenceChange extends PresenceRequest {
   readonly delegate: SeatedDelegate;
   readonly number: number;
+  /** Whether it takes the place of a check-in of an earlier day, which then needs a check-out. */
+  readonly isRenewal: boolean;
   /** Whether the delegation was present before, and whether it is present after the change. */
   readonly wasPresent: boolean;
   readonly isPresent: boolean;
@@ -60,7 +63,7 @@ export async function recordPresence(
     if (wasPresent !== isPresent) status = withDelegation(status, delegate, isPresent ? 1 : -1);
     publishPresence(tx, delegate.seat, { isCheckIn, isPresent }, before, status, { by });
   }
-  await insertPresenceRecords(tx, "SELF", changes.map(recordOf));
+  await insertPresenceRecords(tx, "SELF", changes.flatMap(recordsOf));
   return outcomes;
 }
 
@@ -71,13 +74,14 @@ function checkRequest(person: AdmittedPerson | undefined, request: PresenceReque
   const newest = newestNumbers.get(delegateId) ?? 0;
   const wasPresent = [...newestNumbers.values()].some(isCheckedIn);
   let isPresent = wasPresent;
-  if (isCheckedIn(newest) !== request.isCheckIn) {
+  const isRenewal = request.isCheckIn && isCheckedIn(newest) && newest === delegate.earlyNumber;
+  if (isRenewal || isCheckedIn(newest) !== request.isCheckIn) {
     const message = `A person can check in {quota} times in ${RATE_MINUTES} minutes. Try again later.`;
     if (request.isCheckIn) requireRoom("TOO_FREQUENT", delegate.recentCheckIns, RATES.checkIns, message);
-    const number = newest + 1;
+    const number = newest + (isRenewal ? 2 : 1);
     newestNumbers.set(delegateId, number);
     isPresent = [...newestNumbers.values()].some(isCheckedIn);
-    changes.push({ ...request, delegate, number, wasPresent, isPresent });
+    changes.push({ ...request, delegate, number, isRenewal, wasPresent, isPresent });
   }
   return Object.assign(new Seat(), seat, { isPresentAfterMutation: isPresent });
 }
@@ -108,6 +112,9 @@ interface SeatedDelegate {
   /** Whether the quorum counts the delegation: observers are not members. */
   readonly isMember: boolean;
   readonly isAccredited: boolean;
+  readonly isEntitled: boolean;
+  /** The number of the delegate's newest stored record, if that is of an earlier day. */
+  readonly earlyNumber: number | null;
   /** How often the delegate has checked in during the last `RATE_MINUTES`. */
   readonly recentCheckIns: number;
   /**
@@ -121,6 +128,8 @@ const admissionsHere = admissionsOf("t.id = $1 AND p.account_id = ANY($2::uuid[]
 
 const peopleStatement = (seatColumns: string): string => `
   SELECT a.account_id, a.delegate_id, t.state, ${seatColumns}, ${ACCREDITED_DELEGATION} AS is_accredited,
+         ${ENTITLED_DELEGATION} AS is_entitled, now() AS now, (SELECT time_zone FROM conference WHERE id = t.conference_id),
+         (SELECT at FROM presence_record WHERE seat_id = s.id AND delegate_id = a.delegate_id ORDER BY number DESC LIMIT 1) AS newest_at,
          (SELECT state = 'CLOSED' FROM conference WHERE id = t.conference_id) AS is_conference_closed,
          (SELECT json_object_agg(delegate_id, newest) FROM (
             SELECT delegate_id, max(number) AS newest FROM presence_record WHERE seat_id = s.id GROUP BY delegate_id) p) AS newest_numbers,
@@ -139,6 +148,10 @@ interface PersonRow {
   /** The id of the seat. */
   id: string | null;
   is_accredited: boolean | null;
+  is_entitled: boolean | null;
+  now: Date;
+  time_zone: string;
+  newest_at: Date | null;
   newest_numbers: Record<string, number> | null;
   recent_check_ins: number;
 }
@@ -169,11 +182,14 @@ async function lockAndReadPeople(
       const seat = toEntity(tx, Seat, row);
       const isMember = seat.delegationKind === DelegationKind.MEMBER;
       const isAccredited = row.is_accredited === true;
+      const isEarly = row.newest_at !== null && dayOf(row.newest_at, row.time_zone) < dayOf(row.now, row.time_zone);
       const delegate = {
         seat,
         delegateId,
         isMember,
         isAccredited,
+        isEntitled: row.is_entitled === true,
+        earlyNumber: isEarly ? newestNumbers.get(delegateId)! : null,
         recentCheckIns: row.recent_check_ins,
         newestNumbers,
       };
@@ -187,12 +203,10 @@ export type NewPresenceRecord = Written<
   "seatId" | "delegationId" | "delegateId" | "number" | "note" | "recordedBy"
 >;
 
-function recordOf({
-  accountId: recordedBy,
-  delegate: { seat, delegateId },
-  number,
-}: PresenceChange): NewPresenceRecord {
-  return { seatId: seat.id, delegationId: seat.delegationId, delegateId, number, note: null, recordedBy };
+function recordsOf({ accountId: recordedBy, delegate, number, isRenewal }: PresenceChange): NewPresenceRecord[] {
+  const { seat, delegateId } = delegate;
+  const record = { seatId: seat.id, delegationId: seat.delegationId, delegateId, number, note: null, recordedBy };
+  return isRenewal ? [{ ...record, number: number - 1 }, record] : [record];
 }
 
 /** Inserts presence records that have the same source in one statement. */

@@ -3,7 +3,7 @@ import type { EntityManager } from "typeorm";
 import type { Transaction } from "../../../event-log/transactions.js";
 import { columnsOf, toEntity } from "../../../platform/database/prepared-statements.js";
 import { DelegationKind } from "../../conference/delegations/delegation.entity.js";
-import { ACCREDITED_DELEGATION } from "../../conference/delegations/delegation.policy.js";
+import { ACCREDITED_DELEGATION, ENTITLED_DELEGATION } from "../../conference/delegations/delegation.policy.js";
 import type { PresenceSource } from "./presence-record.entity.js";
 import { quorumStatusOf, withDelegation } from "../quorum-status.js";
 import { insertPresenceRecords, publishPresence } from "./record-presence.js";
@@ -18,8 +18,9 @@ export function checkOutDelegates(
   tx: Transaction,
   roundTableId: string,
   delegateIds: readonly string[],
+  source: PresenceSource = "SECRETARIAT",
 ): Promise<void> {
-  return setPresence(tx, roundTableId, delegateIds, false, "SECRETARIAT");
+  return setPresence(tx, roundTableId, delegateIds, false, source);
 }
 
 /**
@@ -47,6 +48,7 @@ interface PersonRow {
   /** The number of the newest presence record, which is odd while the person is checked in. */
   readonly newest: number;
   readonly is_accredited: boolean;
+  readonly is_entitled: boolean;
 }
 
 async function setPresence(
@@ -60,7 +62,7 @@ async function setPresence(
   const rows: PersonRow[] = await tx.query(
     `SELECT ${columnsOf(tx, Seat, "s")}, p.id AS delegate_id, p.withdrawn_at IS NOT NULL AS is_withdrawn,
        (SELECT coalesce(max(number), 0) FROM presence_record WHERE seat_id = s.id AND delegate_id = p.id) AS newest,
-       ${ACCREDITED_DELEGATION} AS is_accredited
+       ${ACCREDITED_DELEGATION} AS is_accredited, ${ENTITLED_DELEGATION} AS is_entitled
      FROM seat s JOIN delegation d ON d.id = s.delegation_id JOIN delegate p ON p.delegation_id = d.id
      WHERE s.round_table_id = $1 AND s.ended_at IS NULL ORDER BY s.id, p.id`,
     [roundTableId],
@@ -75,12 +77,12 @@ async function setPresence(
   if (isCheckIn) changing.sort((a, b) => order.get(a.delegate_id)! - order.get(b.delegate_id)!);
   const difference = isCheckIn ? 1 : -1;
   let status = await quorumStatusOf(tx, roundTableId);
-  for (const { seat, is_accredited: isAccredited } of changing) {
+  for (const { seat, is_accredited: isAccredited, is_entitled: isEntitled } of changing) {
     const [before, count] = [status, counts.get(seat.id)!];
     counts.set(seat.id, count + difference);
     const isPresent = count + difference > 0;
     const isMember = seat.delegationKind === DelegationKind.MEMBER;
-    if (isPresent !== count > 0) status = withDelegation(status, { isMember, isAccredited }, difference);
+    if (isPresent !== count > 0) status = withDelegation(status, { isMember, isAccredited, isEntitled }, difference);
     publishPresence(tx, seat, { isCheckIn, isPresent }, before, status);
   }
   const records = changing.map(({ seat, delegate_id: delegateId, newest }) => ({

@@ -1,6 +1,6 @@
 import { type EntityManager, In } from "typeorm";
 import type { Transaction } from "../../../event-log/transactions.js";
-import { ACCREDITED_DELEGATION } from "../../conference/delegations/delegation.policy.js";
+import { ACCREDITED_DELEGATION, ENTITLED_DELEGATION } from "../../conference/delegations/delegation.policy.js";
 import { quorumStatusesOf, withDelegation } from "../quorum-status.js";
 import { insertPresenceRecords, type NewPresenceRecord, publishPresence } from "./record-presence.js";
 import { AdmissionEndedEvent } from "../round-table.events.js";
@@ -55,6 +55,7 @@ interface WithdrawnDelegate {
   readonly accountId: string;
   readonly isMember: boolean;
   readonly isAccredited: boolean;
+  readonly isEntitled: boolean;
 }
 
 async function markWithdrawn(tx: EntityManager, ids: readonly string[]): Promise<WithdrawnDelegate[]> {
@@ -62,7 +63,8 @@ async function markWithdrawn(tx: EntityManager, ids: readonly string[]): Promise
     `UPDATE delegate x SET withdrawn_at = clock_timestamp() FROM delegation d, participation p
      WHERE x.id = ANY($1) AND x.withdrawn_at IS NULL AND d.id = x.delegation_id AND p.id = x.participation_id
      RETURNING x.id, d.id AS "delegationId", x.conference_id AS "conferenceId", p.id AS "participationId",
-       p.account_id AS "accountId", d.kind = 'MEMBER' AS "isMember", ${ACCREDITED_DELEGATION} AS "isAccredited"`,
+       p.account_id AS "accountId", d.kind = 'MEMBER' AS "isMember", ${ACCREDITED_DELEGATION} AS "isAccredited",
+       ${ENTITLED_DELEGATION} AS "isEntitled"`,
     [ids],
   );
   const byId = new Map(rows.map((row) => [row.id, row]));

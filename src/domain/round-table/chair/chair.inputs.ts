@@ -46,14 +46,8 @@ export class CallAttendanceInput {
   roundTableId!: string;
 
   @Field(() => [AttendanceEntryInput], {
-    description: "The delegations that were called, 1 to 400. The presence of all other delegations does not change.",
+    description:
+      "The delegations that were called, up to 400. Unless the round table is open, the check-ins of earlier days end first; before its opening, an empty list does only that. Other delegations stay as they are.",
   })
   entries!: AttendanceEntryInput[];
-
-  @Field(() => Boolean, {
-    nullable: true,
-    description:
-      "With empty `entries`, before the round table opens: clears its `earlyCheckIns`. Each leaves the attendance or, if that is refused, is checked out. Check-ins of today stay.",
-  })
-  clearsEarlyCheckIns?: boolean | null;
 }

@@ -48,7 +48,7 @@ export async function changeConference(change: StructureChange, input: ChangeCon
   if (!hasNewCode && !hasNewSeriesTitle && !hasMoved && !hasNewDetails) return before;
   if (details.title !== before.title || !isDeepStrictEqual(details.titleTranslations, before.titleTranslations)) {
     await keepPublishedTitle(change);
-    if (input.renamesNamesakes) await renameNamesakes(change, input, details);
+    await renameNamesakes(change, input, details);
   }
   await keepVenue(tx, before, details);
   await tx.update(Conference, { id }, details);

@@ -67,16 +67,10 @@ export class ChangeConferenceInput extends ConferenceDetailsInput {
 
   @Field(() => String, {
     nullable: true,
-    description: "The title, up to 300 characters. Published conclusions keep the one that their hash covers.",
+    description:
+      "The title, up to 300 characters. Round tables and agenda items that have the same title follow it. Published conclusions keep the one that their hash covers.",
   })
   title?: string | null;
-
-  @Field(() => Boolean, {
-    nullable: true,
-    description:
-      "Whether the round tables and agenda items that have the title of the conference follow `title` and `titleTranslations`. `startRoundTable` names them so.",
-  })
-  renamesNamesakes?: boolean | null;
 
   @Field(() => Day, { nullable: true, description: "The first day." })
   startsOn?: string | null;

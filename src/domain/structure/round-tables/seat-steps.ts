@@ -1,6 +1,6 @@
 import type { Transaction } from "../../../event-log/transactions.js";
 import { type Delegation, DelegationKind } from "../../conference/delegations/delegation.entity.js";
-import { isAccredited } from "../../conference/delegations/delegation.policy.js";
+import { isAccredited, mayVote } from "../../conference/delegations/delegation.policy.js";
 import { type Attendance, countQuorum, type QuorumCount } from "../../conference/rule-sets/quorum.rules.js";
 import { RuleSet } from "../../conference/rule-sets/rule-set.entity.js";
 import { presentDelegationsOf } from "../../round-table/quorum-status.js";
@@ -70,5 +70,6 @@ function withoutSeat(attendance: Attendance, delegation: Delegation, isPresent: 
     present: attendance.present - Number(isPresent),
     accredited: attendance.accredited - Number(isAccredited(delegation)),
     accreditedPresent: attendance.accreditedPresent - Number(isPresent && isAccredited(delegation)),
+    entitledPresent: attendance.entitledPresent - Number(isPresent && mayVote(delegation)),
   };
 }

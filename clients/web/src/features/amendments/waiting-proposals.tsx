@@ -93,16 +93,6 @@ export function ProposalsOfText({
   return <WaitingProposals {...props} proposals={proposals} textId={id} paragraphs={currentVersion.paragraphs} />;
 }
 
-/** Tells the chair before a vote that passes waiting proposals over. */
-export function ProposalWarning({ count }: { readonly count: number }) {
-  if (count === 0) return null;
-  return (
-    <p className="notice is-warning" role="status">
-      {t("proposals.before.vote", { count })} <DeskLink />
-    </p>
-  );
-}
-
 function placeOf(
   { paragraphId, afterParagraphId }: Proposal,
   textId: string | undefined,

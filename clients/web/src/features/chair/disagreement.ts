@@ -22,7 +22,7 @@ interface DisputedText<Ballot> extends Pick<Text, "state"> {
 /** Returns what has become of a text after an objection to it; nothing while changes to it are open. */
 export function afterObjection(text: DisputedText<EarlierBallot>): "UNCHANGED" | "CHANGED" | undefined {
   const last = lastOnText(text);
-  const isObjected = last?.mode === "CONSENSUS" && last.decision?.outcome === "NOT_ADOPTED";
+  const isObjected = last?.decision?.outcome === "NO_CONSENSUS";
   if (!isObjected || !isUndecided(text) || hasOpenChanges(text)) return undefined;
   return last.version < text.currentVersion.number ? "CHANGED" : "UNCHANGED";
 }

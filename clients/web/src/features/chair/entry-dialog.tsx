@@ -3,6 +3,7 @@ import { t } from "../../messages/messages.js";
 import type { Outcome } from "../../parts/forms/action.js";
 import { type Closable, FormDialog } from "../../parts/forms/form-dialog.js";
 import { nameOf } from "../../parts/names.js";
+import { AbsentNotice } from "./absent-notice.js";
 import { useDelegationField } from "./delegation-field.js";
 import { useRoundTable } from "./round-table-context.js";
 import { useReportChange } from "./undo.js";
@@ -64,7 +65,7 @@ export function EntryDialog(props: EntryDialogProps) {
     >
       {field}
       {children}
-      {isAbsent && <p className="notice is-warning">{t(ifAbsent, { name: nameOf(delegation) })}</p>}
+      <AbsentNotice delegation={delegation} words={ifAbsent} />
       {words && <p>{words}</p>}
       <p className="small quiet">{t(isOwn ? "aloud.own" : "aloud.words")}</p>
       {takeBack && (

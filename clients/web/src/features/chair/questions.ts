@@ -7,7 +7,16 @@ export type Subject = "AMENDMENT" | "TEXT" | "MOTION";
 
 /** Why the server would refuse a step, although it is the next one. */
 export type Obstacle =
-  "conference" | "ballots" | "draftingGroup" | "credentials" | "quorum" | "sponsors" | "operative" | "languages";
+  | "conference"
+  | "ballots"
+  | "draftingGroup"
+  | "credentials"
+  | "quorum"
+  | "sponsors"
+  | "operative"
+  | "proposals"
+  | "references"
+  | "languages";
 
 /** Returns what comes next on a text. "AGAIN": the last vote on that had no quorum, or the rules allow another round. */
 export function questionOn(text: TextDetails): "AGAIN" | "AMENDMENT" | "TEXT" | null {
@@ -30,9 +39,11 @@ export function ballotToRepeat(
   return last?.allowsAnotherRound || last?.decision?.outcome === "NO_QUORUM" ? last : undefined;
 }
 
-interface TextToVoteOn extends Pick<TextDetails, "isChairsText" | "draftingGroups"> {
+interface TextToVoteOn extends Pick<TextDetails, "isChairsText" | "draftingGroups" | "state"> {
   readonly sponsors: readonly object[];
+  readonly waitingProposals: readonly object[];
   readonly currentVersion: {
+    readonly shiftedReferences: readonly object[];
     readonly languages: readonly Pick<TextDetails["currentVersion"]["languages"][number], "locale" | "conformity">[];
     /** Without them, only the server finds that a text has no operative paragraph. */
     readonly paragraphs?: TextDetails["currentVersion"]["paragraphs"];
@@ -46,9 +57,11 @@ export function obstacleToBallot(roundTable: RoundTable, text: TextToVoteOn, sub
   if (!roundTable.seats.some(({ delegation }) => delegation.mayVote)) return "credentials";
   if (ruleSet.quorum.at.includes("OPEN_BALLOT") && !roundTable.quorum.isMet) return "quorum";
   if (subject !== "TEXT") return null;
+  if (text.waitingProposals.length > 0) return "proposals";
   if (!text.isChairsText && text.sponsors.length < ruleSet.minimumSponsors) return "sponsors";
   const { paragraphs } = text.currentVersion;
   if (paragraphs && !hasOperativeParagraph(paragraphs)) return "operative";
+  if (isUndecided(text) && text.currentVersion.shiftedReferences.length > 0) return "references";
   return rulesOf(roundTable)?.hasLanguageGate && missingLanguages(text).length > 0 ? "languages" : null;
 }
 
@@ -56,8 +69,8 @@ export function obstacleToBallot(roundTable: RoundTable, text: TextToVoteOn, sub
 export const takesMotions = (text: TextDetails): boolean =>
   isUndecided(text) &&
   !text.ballots.some(
-    ({ amendment, motion, mode, state, decision }) =>
-      !amendment && !motion && mode !== "CONSENSUS" && state === "DECLARED" && decision?.outcome === "NOT_ADOPTED",
+    ({ amendment, motion, state, decision }) =>
+      !amendment && !motion && state === "DECLARED" && decision?.outcome === "NOT_ADOPTED",
   );
 
 export const isUndecided = ({ state }: Pick<Text, "state">): boolean =>

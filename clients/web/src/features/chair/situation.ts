@@ -1,3 +1,4 @@
+import { mayOpenWith } from "../../parts/round-table/quorum.js";
 import { isHearingRegions } from "../../parts/round-table/rests-on-cards.js";
 import { openAmendments } from "../../parts/text/voting-order.js";
 import { afterObjection } from "./disagreement.js";
@@ -57,7 +58,7 @@ export function obstacleTo(step: Step, roundTable: RoundTable, text: TextDetails
   const { conference, quorum } = roundTable;
   if ((step === "openSitting" || step === "resumeSitting") && conference.state !== "IN_SESSION") return "conference";
   if (step === "openSitting")
-    return conference.ruleSet.quorum.at.includes("OPEN_SITTING") && !quorum.isMet ? "quorum" : null;
+    return conference.ruleSet.quorum.at.includes("OPEN_SITTING") && !mayOpenWith(quorum) ? "quorum" : null;
   if (!text || step !== "vote") return null;
   return obstacleToBallot(roundTable, text, openAmendments(text).length > 0 ? "AMENDMENT" : "TEXT");
 }

@@ -100,7 +100,13 @@ export function EditForm({ comment, ...closable }: Closable & { readonly comment
   const { run, key, isBusy, problem } = useAction(CommentsEditDocument);
   const send = async (body: string, locale: Locale): Promise<boolean> => {
     if (draft.key === "" && locale === (comment.locale ?? pageLocale())) return true;
-    const input = { commentId: comment.id, body, locale, idempotencyKey: `${draft.key || key()}${locale}` };
+    const input = {
+      commentId: comment.id,
+      body,
+      expectedBody: comment.body,
+      locale,
+      idempotencyKey: `${draft.key || key()}${locale}`,
+    };
     return (await run({ input }))?.kind === "done";
   };
   return (

@@ -53,7 +53,7 @@ export function useOwnEvents(): void {
 export function useOwnSecretVote(id: string, ballot: Ballot | undefined): void {
   const { api } = useApp();
   const feed = useFeed();
-  const isWaiting = ballot?.hasVoted === false;
+  const isWaiting = ballot?.mode === "SECRET" && ballot.hasVoted === false;
   useEffect(() => {
     if (!isWaiting) return;
     const store = new Store({

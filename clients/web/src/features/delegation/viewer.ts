@@ -37,6 +37,12 @@ export function viewerIn({ roundTable, viewer }: DelegateRoundTableQuery): Viewe
 export const maySpeakForDelegation = (viewer: Viewer): boolean =>
   viewer.delegation.kind === "MEMBER" && viewer.function !== "ADVISER";
 
+/** Whoever posts, supports or answers is checked in by that, unless it would show a hidden name or change the quorum of a ballot. */
+export function mustCheckInFirst({ roundTable, delegation, seat }: Viewer, hidesNames = false): boolean {
+  const meets = roundTable.state === "OPEN" || (roundTable.state === "SCHEDULED" && roundTable.splitItem !== null);
+  return meets && delegation.kind === "MEMBER" && seat?.isPresent === false && (hidesNames || isVoting(roundTable));
+}
+
 /** Returns the message that explains why this person may not vote here at all, or in this ballot; null if they may. */
 export function whyPersonMayNotVote(viewer: Viewer, ballot?: Ballot): Key | null {
   const { delegation, roundTable, isPresiding } = viewer;

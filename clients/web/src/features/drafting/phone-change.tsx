@@ -90,12 +90,14 @@ function usePosition({ amendment }: Change, store: TextStore, delegationId: stri
     if (isWaiting) return;
     setSending(true);
     setProblem(null);
+    let expectedStance = recorded;
     for (let stance: Stance | null | undefined; stance !== wanted.current;) {
       stance = wanted.current;
-      const input = { amendmentId: amendment.id, wordingHash: amendment.wordingHash, stance };
+      const input = { amendmentId: amendment.id, wordingHash: amendment.wordingHash, stance, expectedStance };
       const isShown = ({ amendments }: Drafting): boolean =>
         amendments.every((one) => one.id !== amendment.id || stanceOf(one, delegationId) === input.stance);
       const outcome = await unlessShown(send(DraftingTakePositionDocument, { input }), store, isShown);
+      if (!outcome || outcome.kind === "done") expectedStance = input.stance ?? null;
       if (outcome?.kind === "done") await untilShown(store, isShown);
       // A later tap is sent also if this one has failed.
       else if (outcome && stance === wanted.current) setProblem(outcome.message);

@@ -5,6 +5,7 @@ import { useAction } from "../../parts/forms/action.js";
 import { nameOf } from "../../parts/names.js";
 import { type Closable, FormDialog } from "../../parts/forms/form-dialog.js";
 import { useSend } from "../../parts/forms/use-send.js";
+import { AbsentNotice } from "../chair/absent-notice.js";
 import { useDelegationField } from "../chair/delegation-field.js";
 import { useReportChange } from "../chair/undo.js";
 import { useDesk } from "./chair-context.js";
@@ -33,10 +34,11 @@ export function PositionDialog({ paragraphId, firstId, onClose }: PositionDialog
     if (!delegation || !change) return null;
     const input = { amendmentId: chosenId, wordingHash: change.amendment.wordingHash, onBehalfOfId: delegation.id };
     const before = stanceOf(change.amendment, delegation.id);
-    const outcome = await take.run({ input: { ...input, stance: stance === "NONE" ? null : stance } });
+    const after = stance === "NONE" ? null : stance;
+    const outcome = await take.run({ input: { ...input, stance: after, expectedStance: before } });
     if (outcome?.kind === "done")
       report(t(`drafting.noted.${stance}`, { name: nameOf(delegation), change: nameOfChange(change) }), () =>
-        send(DraftingTakePositionDocument, { input: { ...input, stance: before } }),
+        send(DraftingTakePositionDocument, { input: { ...input, stance: before, expectedStance: after } }),
       );
     return outcome;
   };
@@ -49,6 +51,7 @@ export function PositionDialog({ paragraphId, firstId, onClose }: PositionDialog
       onClose={onClose}
     >
       {field}
+      <AbsentNotice delegation={delegation} />
       <fieldset>
         <legend>{t("drafting.change")}</legend>
         {changes.map((one) => (

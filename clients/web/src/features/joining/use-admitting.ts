@@ -28,7 +28,7 @@ export function useAdmitting({ conferenceId, roundTableId: checkInAt }: Joining)
     const joinRequestIds = admitted.map(({ id }) => id);
     const undo = async () => {
       const undone = await send(JoiningUndoDocument, {
-        input: { conferenceId, joinRequestIds, correctsAttendance: true },
+        input: { conferenceId, joinRequestIds },
         locale: locale(),
       });
       if (undone.kind === "done") report(t(choice.participationId ? "joining.newPhoneUndone" : "joining.undone"), null);

@@ -2,7 +2,7 @@ interface Row {
   readonly title: string;
   /** Whether a line can stand below the title. */
   readonly hasNote?: boolean;
-  readonly cells: readonly ({ readonly rank: number } | null)[];
+  readonly cells: readonly ({ readonly rank: number | null } | null)[];
 }
 
 /** Heights are in lines of a long title. Six short rows fill a page. */
@@ -26,7 +26,7 @@ function leadingRows<Entry extends Row>(rows: readonly Entry[], count: number): 
   const firsts = (rows[0]?.cells ?? []).flatMap((_, column) =>
     rows
       .filter(({ cells }) => cells[column])
-      .sort((a, b) => a.cells[column]!.rank - b.cells[column]!.rank)
+      .sort((a, b) => (a.cells[column]!.rank ?? rows.length) - (b.cells[column]!.rank ?? rows.length))
       .slice(0, count),
   );
   const kept = new Set(firsts);

@@ -3,7 +3,6 @@ import type { CSSProperties } from "react";
 import type { PriorityTableFieldsFragment } from "../../api/generated/types.js";
 import { list, number } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
-import { rankOf } from "../../parts/round-table/rank.js";
 import { isLong } from "../../parts/round-table/topic-title.js";
 
 export type Table = NonNullable<PriorityTableFieldsFragment["priorityTable"]>;
@@ -82,7 +81,7 @@ function TableRow({
 }) {
   const title = shownTitleOf(row);
   const isCounted = row.cells.some((cell, column) => cell && !table.reports[column]!.isBySupport);
-  const isShared = row.cells.length > 1 && row.cells.every((cell) => cell && (rankOf(cell) ?? Infinity) <= TOP_RANKS);
+  const isShared = row.cells.length > 1 && row.cells.every((cell) => cell && cell.count > 0 && cell.rank! <= TOP_RANKS);
   return (
     <tr role="row" data-shared={isShared || undefined}>
       <th scope="row" role="rowheader">
@@ -149,7 +148,7 @@ function Cell({ cell, report }: { readonly cell: Row["cells"][number] | undefine
     );
   return (
     <p style={varsOf({ diameter: Math.sqrt(cell.count / Math.max(1, of)) })}>
-      <Place rank={rankOf(cell)} top={TOP_RANKS} />{" "}
+      <Place rank={cell.rank} top={TOP_RANKS} />{" "}
       <span className="regions-count">
         <b>{number(cell.count)}</b> {t("priorities.of", { of })}
       </span>

@@ -29,8 +29,7 @@ export const expectedIn = ({ voted, eligible, present }: Turnout): number =>
   Math.max(voted, Math.min(present, eligible));
 
 /** Returns whether an objection has closed a consensus. */
-export const isObjected = ({ mode, decision }: StepBallotFragment): boolean =>
-  mode === "CONSENSUS" && decision?.outcome === "NOT_ADOPTED";
+export const isObjected = ({ decision }: StepBallotFragment): boolean => decision?.outcome === "NO_CONSENSUS";
 
 export const isOnWholeText = ({ amendment, motion }: StepBallotFragment): boolean => !amendment && !motion;
 

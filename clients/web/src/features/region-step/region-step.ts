@@ -1,4 +1,5 @@
 import type { LiveRegionStepSubscription, Locale } from "../../api/generated/types.js";
+import { mayOpenWith } from "../../parts/round-table/quorum.js";
 import { type Terms, usualTerms } from "../chair/usual-terms.js";
 import { canEnd, isObjected, type RunningBallot, runningIn } from "./ballot-end.js";
 import { currentTexts, isUndecided } from "./region-texts.js";
@@ -34,7 +35,9 @@ export type RegionStep =
 
 /** What the chair should know beside the step. */
 export type Note =
-  | { readonly kind: "quorum" | "needsWording" | "ready" | "canEnd"; readonly count: number }
+  | { readonly kind: "quorum" | "withoutVote" | "ready" | "canEnd"; readonly count: number }
+  /** These hold up the ballot on a text, until somebody settles them on its page. */
+  | { readonly kind: "needsWording" | "references"; readonly count: number; readonly textId: string }
   | { readonly kind: "fresh" | "unopposed" | "opposed" | "contested"; readonly change: Change }
   | { readonly kind: "sponsors"; readonly has: number; readonly required: number }
   | { readonly kind: "secret"; readonly sentence: string }
@@ -70,14 +73,14 @@ export function regionStep(region: Region, now: number): Guidance {
   if (item.state === "PENDING" && state === "OPEN")
     return { ...NOTHING, step: { kind: "takeUp", agendaItemId: item.id }, needsCare: true };
   if (item.state === "CLOSED" || item.state === "DEFERRED") return { ...NOTHING, notes: [{ kind: "ended" }] };
-  if (state === "SCHEDULED" && (quorum.isMet || !conference.ruleSet.quorum.at.includes("OPEN_SITTING")))
+  if (state === "SCHEDULED" && (mayOpenWith(quorum) || !conference.ruleSet.quorum.at.includes("OPEN_SITTING")))
     return { ...NOTHING, step: { kind: "open", roundTableId, agendaItemId: item.id }, isWaiting: true };
   const guidance = priorityStep(region, now) ?? textStep(region, now);
   if (quorum.isMet) return guidance;
-  return {
-    ...guidance,
-    notes: [{ kind: "quorum", count: quorum.requiredCount - quorum.presentCount }, ...guidance.notes],
-  };
+  const { requiredCount, presentCount, withoutVoteCount: count } = quorum;
+  const notes: Note[] = [{ kind: "quorum", count: requiredCount - presentCount }];
+  if (count > 0) notes.push({ kind: "withoutVote", count });
+  return { ...guidance, notes: [...notes, ...guidance.notes] };
 }
 
 function ballotStep(ballots: readonly RunningBallot[], now: number): Guidance {
@@ -161,7 +164,7 @@ function lastChangeNotes(texts: readonly Text[]): Note[] {
   if (last?.state !== "DECLARED" || !last.amendment || last.isAgreement) return [];
   const outcome = last.decision?.outcome;
   if (outcome === "ADOPTED") return [{ kind: "changeAdopted" }];
-  return outcome === "NOT_ADOPTED" && last.mode !== "CONSENSUS" ? [{ kind: "changeRejected" }] : [];
+  return outcome === "NOT_ADOPTED" ? [{ kind: "changeRejected" }] : [];
 }
 
 function changeStep(region: Region, texts: readonly Text[], now: number): Partial<Guidance> | null {
@@ -184,17 +187,15 @@ function changeStep(region: Region, texts: readonly Text[], now: number): Partia
   return obstacle ? { notes: [obstacle, ...notes] } : { step: { kind: "voteOnChange", text, change, terms }, notes };
 }
 
-/** A vote drops the proposals that wait for their wording, and the same question again may fail again. Such texts come last. */
+/** The same question again may fail again, so such texts come last. */
 function voteStep(region: Region, texts: readonly Text[]): Partial<Guidance> {
   const obstacles = texts.map(
     (text) => obstacleTo(region, text) ?? obstacleToMode(region, termsOf(region, text, null, false)),
   );
   const possible = texts
-    .filter((_, index) => !obstacles[index])
+    .filter((text, index) => !obstacles[index] && text.waitingProposals.length === 0)
     .map((text) => ({ text, terms: termsOf(region, text, null, false) }));
-  const plain = possible.filter(
-    ({ text, terms }) => text.waitingProposals.length === 0 && !undecidedModes(text).includes(terms.mode),
-  );
+  const plain = possible.filter(({ text, terms }) => !undecidedModes(text).includes(terms.mode));
   const questions = plain.length > 0 ? plain : possible;
   const notes: Note[] = [...wordingNotes(texts), ...obstacles.filter((note) => note !== null).slice(0, 1)];
   if (questions.some(({ text }) => undecidedModes(text).length > 0)) notes.push({ kind: "undecided" });
@@ -212,7 +213,9 @@ function termsOf(region: Region, text: Text, amendmentId: string | null, isOppos
   return usualTerms(text, amendmentId, isRecorded ? { ...rules!, mode: "RECORDED" } : rules);
 }
 
-function obstacleTo(region: Region, { isChairsText, sponsors, currentVersion }: Text): Note | null {
+function obstacleTo(region: Region, { id, isChairsText, sponsors, currentVersion }: Text): Note | null {
+  const { length: count } = currentVersion.shiftedReferences;
+  if (count > 0) return { kind: "references", count, textId: id };
   const required = region.conference.ruleSet.minimumSponsors;
   if (!isChairsText && sponsors.length < required) return { kind: "sponsors", has: sponsors.length, required };
   const languages = currentVersion.languages
@@ -227,12 +230,15 @@ function obstacleToMode({ secretObstacle }: Region, { mode }: Terms): Note | nul
 
 function wordingNotes(texts: readonly Text[]): Note[] {
   const count = texts.flatMap(({ waitingProposals }) => waitingProposals).length;
-  return count > 0 ? [{ kind: "needsWording", count }] : [];
+  const text = texts.find(({ waitingProposals }) => waitingProposals.length > 0);
+  return text ? [{ kind: "needsWording", count, textId: text.id }] : [];
 }
 
 /** Returns the modes in which an undecided text was put to the region already. */
 const undecidedModes = ({ ballots }: Text): string[] =>
-  ballots.filter(({ state, amendment }) => state === "DECLARED" && !amendment).map(({ mode }) => mode);
+  ballots
+    .filter(({ state, amendment, motion }) => state === "DECLARED" && !amendment && !motion)
+    .map(({ mode }) => mode);
 
 const textsOf = ({ texts, ranking }: Region): Text[] =>
   currentTexts(texts?.recommendations ?? [], ranking?.breakout?.ranking?.id);

@@ -11,7 +11,7 @@ import type { Outcome } from "../../parts/forms/action.js";
 import type { Send } from "../../parts/forms/use-send.js";
 import { endBallot, inTurn, openingKey } from "../chair/several-ballots.js";
 import type { Terms } from "../chair/usual-terms.js";
-import type { RegionStep, Text } from "./region-step.js";
+import type { Change, RegionStep, Text } from "./region-step.js";
 
 type Sent = Promise<Outcome<unknown>>;
 
@@ -41,7 +41,7 @@ export function sendStep(send: Send, step: RegionStep): Sent {
       return send(StepAgreeAmendmentDocument, { input: { amendmentId, wordingHash, ...seenIn(step.text) } });
     }
     case "voteOnChange":
-      return openBallot(send, step.text, step.change.id, step.terms);
+      return openBallot(send, step.text, step.change, step.terms);
     case "voteOnTexts":
       return inTurn(step.questions, ({ text, terms }) => openBallot(send, text, null, terms));
     case "end":
@@ -54,8 +54,13 @@ const seenIn = ({ id, ballots, currentVersion }: Text) => ({
   idempotencyKey: openingKey(id, ballots.length),
 });
 
-function openBallot(send: Send, text: Text, amendmentId: string | null, terms: Terms): Sent {
+function openBallot(send: Send, text: Text, change: Change | null, terms: Terms): Sent {
   const { mode, majority: majorityName = null, tallyVisibility } = terms;
-  const input = { recommendationId: text.id, amendmentId, mode, majorityName, tallyVisibility, ...seenIn(text) };
+  const subject = {
+    recommendationId: text.id,
+    amendmentId: change?.id ?? null,
+    wordingHash: change?.wordingHash ?? null,
+  };
+  const input = { ...subject, mode, majorityName, tallyVisibility, ...seenIn(text) };
   return send(StepOpenBallotDocument, { input });
 }

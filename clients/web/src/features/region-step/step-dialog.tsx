@@ -50,10 +50,6 @@ export function StepDialog({ label, steps, onConfirm, onClose }: StepDialogProps
 
 function Effects({ step }: { readonly step: RegionStep }) {
   const { clock } = useApp();
-  if (step.kind === "voteOnTexts") {
-    const count = step.questions.flatMap(({ text }) => text.waitingProposals).length;
-    return <p className="notice is-warning">{t("proposals.before.vote", { count })}</p>;
-  }
   if (step.kind === "closeRanking") {
     const { answerCount: count, expectedCount: of } = step;
     return <p className={2 * count > of ? undefined : "notice is-warning"}>{t("wall.chosen", { count, of })}</p>;
@@ -61,7 +57,7 @@ function Effects({ step }: { readonly step: RegionStep }) {
   if (step.kind === "agree")
     return (
       <>
-        <h3 dir="auto">{step.text.correctedTitle}</h3>
+        <h3 dir="auto">{step.text.title}</h3>
         <p dir="auto">
           <Pieces pieces={piecesOf(step.change)} />
         </p>

@@ -12,9 +12,8 @@ const FITS_BUTTON = 24;
 export const labelOf = (step: RegionStep, isWaiting: boolean, asks = asksFirst(step)): string =>
   verbOf(step, isWaiting) + (asks ? " …" : "");
 
-/** Whether a step decides on a whole text, cuts a vote or a ranking short, or drops a proposal. */
+/** Whether a step decides on a whole text, or cuts a vote or a ranking short. */
 export function asksFirst(step: RegionStep): boolean {
-  if (step.kind === "voteOnTexts") return step.questions.some(({ text }) => text.waitingProposals.length > 0);
   if (step.kind === "closeRanking") return step.answerCount === 0 || step.answerCount < step.expectedCount;
   if (step.kind !== "end") return false;
   return step.isEarly === true || step.ballots.some((ballot) => ballot.state !== "CLOSED" && isOnWholeText(ballot));
@@ -50,6 +49,14 @@ function verbOf(step: RegionStep, isWaiting: boolean): string {
   }
 }
 
+/** Returns the button for a note that holds up a vote, with its place on the chair's page of the region; null for other notes. */
+export function wayOutOf(note: Note): { readonly label: string; readonly path: string } | null {
+  if (note.kind === "withoutVote") return { label: t("obstacle.why"), path: "?step=vote" };
+  if (!("textId" in note)) return null;
+  const label = t(note.kind === "references" ? "obstacle.references.do" : "obstacle.proposals.do");
+  return { label, path: `/text/${note.textId}` };
+}
+
 export function sentenceOf(note: Note): string {
   switch (note.kind) {
     case "fresh":
@@ -73,7 +80,7 @@ export function sentenceOf(note: Note): string {
 export const subjectOf = (ballot: RunningBallot): string =>
   ballot.motion
     ? ballot.question
-    : t(ballot.amendment ? "wall.change" : "wall.adopt", { title: ballot.recommendation.correctedTitle });
+    : t(ballot.amendment ? "wall.change" : "wall.adopt", { title: ballot.recommendation.title });
 
 /** Returns how far a ballot is. */
 export function progressOf(ballot: RunningBallot): string {

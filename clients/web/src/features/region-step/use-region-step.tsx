@@ -9,7 +9,7 @@ import { useStore } from "../../parts/use-store.js";
 import { useSecretObstacle } from "../limits/use-secret-obstacle.js";
 import { regionStep, votesInSecret } from "./region-step.js";
 import { StepDialog } from "./step-dialog.js";
-import { asksFirst, labelOf, sentenceOf } from "./step-words.js";
+import { asksFirst, labelOf, sentenceOf, wayOutOf } from "./step-words.js";
 import { useServerTime } from "./use-server-time.js";
 import { useSteps } from "./use-steps.js";
 
@@ -22,6 +22,8 @@ export interface LeadStep {
   readonly isWaiting: boolean;
   /** What the lead should know, such as "A change needs wording". */
   readonly notes: readonly string[];
+  /** The label of the button to the chair's page, if something that holds up a vote is settled there. */
+  readonly wayOut: string | undefined;
   readonly isBusy: boolean;
   /** Why the step has failed. */
   readonly problem: string | null;
@@ -46,7 +48,8 @@ export function useRegionStep(id: string): LeadStep | null {
   if (!region) return null;
   const { step, isWaiting, awaited, notes } = regionStep({ ...region, secretObstacle }, now);
   const { isBusy, problem } = attemptAt(id, step);
-  const shown = { isWaiting, notes: notes.map(sentenceOf), isBusy, problem, dialog };
+  const wayOut = notes.map(wayOutOf).find(Boolean)?.label;
+  const shown = { isWaiting, notes: notes.map(sentenceOf), wayOut, isBusy, problem, dialog };
   if (!step) return { ...shown, label: awaited ? t(`regionStep.await.${awaited}`) : t("split.awaitReturn"), run: null };
   // The phone may show another text than the one that would change.
   const asks = asksFirst(step) || step.kind === "agree";

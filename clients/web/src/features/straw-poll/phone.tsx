@@ -55,7 +55,7 @@ function Card({ poll, store, viewer: { delegation, roundTable, seat }, maySpeak,
   const total = poll.isOpen ? askedAmong(roundTable.seats, poll).length : poll.answers.size;
   const send = (option: number): void =>
     void store.answer(delegation.id, option, async () => {
-      const outcome = await answer.run({ input: { strawPollId: poll.id, option } });
+      const outcome = await answer.run({ input: { strawPollId: poll.id, option, expectedOption: ours ?? null } });
       if (outcome?.kind === "refused") onRefused(t("strawPoll.notCounted", { question: question.text }));
       return outcome?.kind === "done";
     });

@@ -1,6 +1,6 @@
 import type { Locale } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
-import { detectLanguage } from "../../parts/languages/detect-language.js";
+import { detectLanguage } from "../../../../../common/detect-language.js";
 
 type Paragraphs = readonly { readonly text: string }[];
 

@@ -4,7 +4,6 @@ import { locale, t } from "../../messages/messages.js";
 import { enumLabel } from "../../parts/forms/action.js";
 import { TallyBars } from "../../parts/ballot/tally-bars.js";
 import { Icon } from "../../parts/icon.js";
-import { rankOf } from "../../parts/round-table/rank.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { Place, varsOf } from "../priority-table/regions.js";
 import { expectedIn, isOnWholeText } from "../region-step/ballot-end.js";
@@ -103,7 +102,7 @@ function Topics({ card: { ranking, topics } }: Of<"ranking">) {
     <ol className="wall-topics">
       {chosen.slice(0, SHOWN_TOPICS).map(({ rank, count, topic }) => (
         <li key={topic.id} style={varsOf({ share: count / Math.max(1, ranking.answerCount) })}>
-          <Place rank={rankOf({ rank, count })} top={1} /> <bdi className="wall-words">{topic.title}</bdi>{" "}
+          <Place rank={rank} top={1} /> <bdi className="wall-words">{topic.title}</bdi>{" "}
           <b className="number">{number(count)}</b>
         </li>
       ))}
@@ -117,11 +116,11 @@ interface Row {
   readonly words?: string;
 }
 
-const rowOfText = ({ id, correctedTitle }: Text): Row => ({ id, title: correctedTitle });
+const rowOfText = ({ id, title }: Text): Row => ({ id, title });
 
 const rowOfBallot = (ballot: Of<"votes">["card"]["ballots"][number]): Row => ({
   id: ballot.id,
-  title: isOnWholeText(ballot) ? ballot.recommendation.correctedTitle : subjectOf(ballot),
+  title: isOnWholeText(ballot) ? ballot.recommendation.title : subjectOf(ballot),
   words: progressOf(ballot),
 });
 

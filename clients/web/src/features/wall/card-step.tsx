@@ -1,11 +1,12 @@
 import { useMemo } from "react";
+import { Link } from "wouter";
 import { t } from "../../messages/messages.js";
 import { Icon } from "../../parts/icon.js";
 import { Problem } from "../../parts/problem.js";
 import { StepButton } from "../../parts/forms/step-button.js";
 import { openDesk } from "../chair/open-desk.js";
-import type { Guidance } from "../region-step/region-step.js";
-import { labelOf, sentenceOf } from "../region-step/step-words.js";
+import type { Guidance, Note } from "../region-step/region-step.js";
+import { labelOf, sentenceOf, wayOutOf } from "../region-step/step-words.js";
 import { subjectsOf } from "../region-step/use-steps.js";
 import { Calls, isCalling } from "./calls.js";
 import { similarTexts } from "./similar-texts.js";
@@ -46,6 +47,7 @@ export function CardStep({ loaded, guidance, take }: CardStepProps) {
               {t("wall.word")}
             </button>
           )}
+          {take && <WayOut note={note} regionId={id} />}
         </p>
       ))}
       <Problem message={attempt.problem} />
@@ -59,5 +61,16 @@ export function CardStep({ loaded, guidance, take }: CardStepProps) {
         />
       )}
     </div>
+  );
+}
+
+function WayOut({ note, regionId }: { readonly note: Note; readonly regionId: string }) {
+  const way = wayOutOf(note);
+  return (
+    way && (
+      <Link className="button is-small is-plain" href={`/table/${regionId}${way.path}`}>
+        {way.label}
+      </Link>
+    )
   );
 }

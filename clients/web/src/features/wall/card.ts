@@ -47,7 +47,7 @@ export function cardOf(region: Region, isSplit: boolean, step: RegionStep | null
   const ideas = region.ideas?.breakout;
   const { ranking, report, topics = [] } = region.ranking?.breakout ?? {};
   if (region.ballots.nodes.length > 0) return voteCard(region);
-  if (step && "change" in step) return { kind: "change", title: step.text.correctedTitle, change: step.change };
+  if (step && "change" in step) return { kind: "change", title: step.text.title, change: step.change };
   if (step?.kind === "ask") return { kind: "ideas", ideas: ideas! };
   const undecided = texts.filter(isUndecided);
   const focused = undecided.find(({ id }) => id === region.focus?.recommendation.id);
@@ -129,7 +129,7 @@ function voteCard(region: Region): Card {
 
 /** A text that a motion has set aside has no decision of its own. */
 function resultCard(text: Text): Card {
-  const last = text.ballots.findLast(({ state, amendment }) => state === "DECLARED" && !amendment);
+  const last = text.ballots.findLast(({ state, amendment, motion }) => state === "DECLARED" && !amendment && !motion);
   return {
     kind: "result",
     text,
@@ -145,7 +145,7 @@ function textCard(region: Region, text: Text, isFocused: boolean): Extract<Card,
   const place = paragraphs.findIndex((paragraph) => paragraph.paragraphId === paragraphId);
   const paragraph = paragraphs[place];
   const quote = paragraph
-    ? { title: text.correctedTitle, number: paragraph.number, words: paragraph.text ?? original[place]?.text ?? "" }
+    ? { title: text.title, number: paragraph.number, words: paragraph.text ?? original[place]?.text ?? "" }
     : quoteOf(text);
   const all = isFocused
     ? region.focusComments?.latestComments
@@ -154,10 +154,7 @@ function textCard(region: Region, text: Text, isFocused: boolean): Extract<Card,
 }
 
 /** The first operative paragraph says more than the preamble. One that is not translated is quoted in the original. */
-function quoteOf({
-  correctedTitle: title,
-  currentVersion: { correctedParagraphs: paragraphs, original },
-}: Text): Quote {
+function quoteOf({ title, currentVersion: { correctedParagraphs: paragraphs, original } }: Text): Quote {
   const place = Math.max(
     0,
     paragraphs.findIndex(({ kind }) => kind === "OPERATIVE"),

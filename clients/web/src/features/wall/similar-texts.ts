@@ -8,7 +8,7 @@ export function similarTexts(texts: readonly Text[]): readonly [string, string] 
   for (const [right, second] of standing.entries())
     for (const first of standing.slice(0, right))
       if ([first, second].some(isUndecided) && areTwins(wordingsOf(first), wordingsOf(second)))
-        return [first.correctedTitle, second.correctedTitle];
+        return [first.title, second.title];
   return null;
 }
 

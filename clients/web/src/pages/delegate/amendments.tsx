@@ -13,6 +13,7 @@ import type { Text } from "../../features/delegation/text-query.js";
 import { maySpeakForDelegation, type Viewer } from "../../features/delegation/viewer.js";
 import { AmendmentButtons } from "../../features/corrections/buttons.js";
 import { ProposalsOfText } from "../../features/amendments/waiting-proposals.js";
+import { Problem } from "../../parts/problem.js";
 
 type Amendment = Text["amendments"][number];
 
@@ -81,7 +82,12 @@ interface ActionsProps {
  */
 function Actions({ amendment, text, viewer }: ActionsProps) {
   const accept = useAction(DelegateAcceptAmendmentDocument);
-  const [isAsking, ask] = useState(false);
+  // The words as they were when the page asked, so that the user confirms no others.
+  const [seen, ask] = useState<{ readonly wordingHash: string; readonly expectedVersion: number } | null>(null);
+  const confirm = async (): Promise<void> => {
+    const outcome = await accept.run({ input: { amendmentId: amendment.id, ...seen } });
+    if (outcome?.kind === "refused") ask(null);
+  };
   const { id } = viewer.delegation;
   const { state, parent, acceptances, proposedBy } = amendment;
   if (state !== "PROPOSED" && state !== "IN_ORDER") return null;
@@ -90,13 +96,13 @@ function Actions({ amendment, text, viewer }: ActionsProps) {
     ? parent.proposedBy.id === id
     : !text.isChairsText && text.sponsors.some(({ delegation }) => delegation.id === id);
   const mayAct = maySpeakForDelegation(viewer);
-  if (isAsking && !hasAccepted)
+  if (seen && !hasAccepted)
     return (
       <Confirmation
         label={t("delegate.amendments.accept")}
         action={accept}
-        onCancel={() => ask(false)}
-        onConfirm={() => void accept.run({ input: { amendmentId: amendment.id } })}
+        onCancel={() => ask(null)}
+        onConfirm={() => void confirm()}
       >
         {t("delegate.amendments.sure", { symbol: numberOf(amendment) })}
       </Confirmation>
@@ -105,8 +111,14 @@ function Actions({ amendment, text, viewer }: ActionsProps) {
   return (
     <>
       {hasAccepted && <p className="small quiet">{t("delegate.amendments.accepted")}</p>}
+      <Problem message={accept.problem} />
       {mayAccept && (
-        <button type="button" className="button is-small" disabled={state === "PROPOSED"} onClick={() => ask(true)}>
+        <button
+          type="button"
+          className="button is-small"
+          disabled={state === "PROPOSED"}
+          onClick={() => ask({ wordingHash: amendment.wordingHash, expectedVersion: text.currentVersion.number })}
+        >
           {t("delegate.amendments.accept")}
         </button>
       )}

@@ -32,6 +32,7 @@ export function TextActions({ text, viewer, onRevise }: TextActionsProps) {
   if (!maySpeakForDelegation(viewer) || isOver(roundTable) || (!isEditable && text.state !== "UNDER_CONSIDERATION"))
     return null;
   const input = { recommendationId: text.id };
+  const seen = { ...input, expectedVersion: text.currentVersion.number };
   const isProposer = text.proposedBy.id === delegation.id;
   const isSponsor = text.sponsors.some((one) => one.delegation.id === delegation.id);
   const hasOthers = text.isChairsText || text.sponsors.some((one) => one.delegation.id !== delegation.id);
@@ -63,7 +64,7 @@ export function TextActions({ text, viewer, onRevise }: TextActionsProps) {
             type="button"
             className="button is-small"
             disabled={sponsor.isBusy}
-            onClick={() => void sponsor.run({ input })}
+            onClick={() => void sponsor.run({ input: seen })}
           >
             {t("delegate.write.sponsor")}
           </button>
@@ -79,7 +80,7 @@ export function TextActions({ text, viewer, onRevise }: TextActionsProps) {
             type="button"
             className="button is-main"
             disabled={propose.isBusy}
-            onClick={() => void propose.run({ input })}
+            onClick={() => void propose.run({ input: seen })}
           >
             {t("delegate.write.propose")}
           </button>

@@ -60,7 +60,7 @@ function merging({ recommendations }: Item): Merging | null {
 function endorsing({ recommendations }: Item): Endorsing | null {
   const texts = recommendations.map((text) => {
     const onText = ballotsOf(text).filter(({ amendment }) => !amendment);
-    const isObjected = onText.some(({ mode, decision }) => mode === "CONSENSUS" && decision?.outcome === "NOT_ADOPTED");
+    const isObjected = onText.some(({ decision }) => decision?.outcome === "NO_CONSENSUS");
     return {
       onText,
       isOut: isObjected && text.state === "UNDER_CONSIDERATION",

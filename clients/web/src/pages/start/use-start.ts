@@ -8,7 +8,7 @@ import { deviceTimeZone, list } from "../../messages/formats.js";
 import { locale, LOCALES, t } from "../../messages/messages.js";
 import { useAction } from "../../parts/forms/action.js";
 import { useApp } from "../../parts/app-context.js";
-import { detectLanguage } from "../../parts/languages/detect-language.js";
+import { detectLanguage } from "../../../../../common/detect-language.js";
 import { causeOf, codeOf } from "../../parts/failure.js";
 import { useDraft } from "../../parts/forms/use-draft.js";
 

@@ -1,7 +1,7 @@
 import { type DifferingFigures, differingFigures } from "../../../../../common/figures/figures.js";
 import { differingUnits } from "../../../../../common/figures/units-of-time.js";
 import type { Locale } from "../../api/generated/types.js";
-import { detectLanguage } from "../../parts/languages/detect-language.js";
+import { detectLanguage } from "../../../../../common/detect-language.js";
 import type { Task } from "./tasks.js";
 
 /** A reason to ask before a translation is saved. */

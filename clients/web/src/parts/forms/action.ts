@@ -95,9 +95,12 @@ type ErrorDetails = Readonly<Record<string, unknown>>;
  * server's English message.
  */
 export function errorMessage(code: string, details: ErrorDetails, times: ConferenceTimes, message?: string): string {
+  const isOfDelegation = code === "NOT_PRESENT" && Boolean((details["objects"] as unknown[] | undefined)?.length);
   const key = details["isQuorumOfFirstRound"]
     ? "quorum.ofFirstRound"
-    : [details["reason"], code].map((name) => `refusal.${String(name)}`).find(isKey);
+    : isOfDelegation
+      ? "presence.needed"
+      : [details["reason"], code].map((name) => `refusal.${String(name)}`).find(isKey);
   const values = valuesOf(details, times);
   let text = key ? t(key, values) : withEnglish(t("refusal.UNKNOWN"), message);
   if (code === "INVALID_INPUT" && values["field"] && isKey("input.inField")) text = inputMessage(text, values);

@@ -1,7 +1,7 @@
 import type { Locale } from "../../api/generated/types.js";
 import { locale as pageLocale, LOCALES, t } from "../../messages/messages.js";
 import { enumLabel } from "../forms/action.js";
-import { suggestLanguage } from "./detect-language.js";
+import { suggestLanguage } from "../../../../../common/detect-language.js";
 import { useDraft } from "../forms/use-draft.js";
 
 /** The language of what the user is typing. */

@@ -32,7 +32,6 @@ export function ForwardDialog({ text, onClose }: ForwardDialogProps) {
     const input = {
       recommendationId: text.id,
       agendaItemId: chosen,
-      unlessAnnulmentProposed: true,
       idempotencyKey: forward.key(),
     };
     const outcome = await forward.run({ input });

@@ -1,5 +1,5 @@
 import type { Locale } from "../../api/generated/types.js";
-import { detectLanguage } from "../languages/detect-language.js";
+import { detectLanguage } from "../../../../../common/detect-language.js";
 import { compare } from "./compare.js";
 
 /** Returns the language of the words that an edit adds. Names and abbreviations in Latin letters belong to every language. */

@@ -130,7 +130,7 @@ async function readChangedIds(query: Query, histories: readonly History[]): Prom
 
 /** Returns the result of the last ballot on the whole text, if that is declared. */
 function lastAttemptOf({ ballots }: Undecided): Decision | null {
-  const last = ballots.findLast(({ amendment, state }) => !amendment && state !== "CANCELLED");
+  const last = ballots.findLast(({ amendment, motion, state }) => !amendment && !motion && state !== "CANCELLED");
   return last?.state === "DECLARED" ? last.decision : null;
 }
 
@@ -187,7 +187,7 @@ const HISTORIES = parse(`query ($id: ID!, $locale: Locale!) {
       currentVersion { number } originRegions { ${REGION} } lineage { ancestors { relation symbol } }
     }
     undecided: recommendations(filterBy: { state: [UNDER_CONSIDERATION] }) {
-      id ballots { state amendment { id } decision { ${DECISION} } }
+      id ballots { state amendment { id } motion { id } decision { ${DECISION} } }
     }
   }
 }`);
@@ -206,5 +206,10 @@ interface History {
 
 interface Undecided {
   id: string;
-  ballots: { state: string; amendment: { id: string } | null; decision: Decision | null }[];
+  ballots: {
+    state: string;
+    amendment: { id: string } | null;
+    motion: { id: string } | null;
+    decision: Decision | null;
+  }[];
 }

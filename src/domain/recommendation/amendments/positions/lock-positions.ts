@@ -1,7 +1,7 @@
 import type { EntityManager } from "typeorm";
 import { queryPrepared } from "../../../../platform/database/prepared-statements.js";
 import { joinKey } from "../../../../platform/graphql/context.js";
-import type { Stance } from "./position.enums.js";
+import { Stance } from "./position.enums.js";
 import type { Wording } from "./positions.rules.js";
 
 export interface NewPosition {
@@ -15,6 +15,8 @@ export interface NewPosition {
 interface LockedPositions {
   /** Whether the delegation has this stance on all the wordings. */
   has(position: NewPosition): boolean;
+  /** As in `positionsOn()`, opposition to one of the wordings counts. */
+  stanceOf(delegationId: string): Stance | null;
   /** Where the delegation has this stance already, the position keeps its time and who noted it. */
   set(position: NewPosition): void;
   write(): Promise<void>;
@@ -43,6 +45,10 @@ export async function lockPositions(
     wordings.filter(({ amendmentId }) => (stances.get(joinKey(amendmentId, delegationId)) ?? null) !== stance);
   return {
     has: (position) => wordingsWithout(position).length === 0,
+    stanceOf(delegationId) {
+      const own = amendmentIds.flatMap((amendmentId) => stances.get(joinKey(amendmentId, delegationId)) ?? []);
+      return own.includes(Stance.OPPOSE) ? Stance.OPPOSE : (own[0] ?? null);
+    },
     set(position) {
       for (const wording of wordingsWithout(position)) {
         const key = joinKey(wording.amendmentId, position.delegationId);

@@ -14,7 +14,15 @@ export class TakePositionInput {
 
   @Field(() => String, {
     nullable: true,
-    description: "The `wordingHash` that the viewer saw. If the wording has changed since, the position is refused.",
+    description:
+      "The `wordingHash` that the delegation has read; that of the first wording if omitted. Another one gives WORDING_CHANGED.",
   })
   wordingHash?: string | null;
+
+  @Field(() => Stance, {
+    nullable: true,
+    description:
+      "The position that this one replaces; null for none. Another one gives ANSWER_CHANGED. If omitted, any is replaced.",
+  })
+  expectedStance?: Stance | null;
 }

@@ -3,6 +3,7 @@ import type { Context } from "../../../../platform/graphql/context.js";
 import { InvalidInput, InvalidState } from "../../../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../../../identity/viewer.policy.js";
+import { NotPresent } from "../../../round-table/round-table.errors.js";
 import { Amendment } from "../amendment.entity.js";
 import { TakePositionInput } from "./position.inputs.js";
 import type { PositionService } from "./position.service.js";
@@ -11,7 +12,7 @@ const TakePosition = mutationResult(
   "takePosition",
   "The position was recorded.",
   { amendment: [Amendment, "The amendment."] },
-  [InvalidInput, InvalidState],
+  [InvalidInput, InvalidState, NotPresent],
 );
 
 @Resolver()

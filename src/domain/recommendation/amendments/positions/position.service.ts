@@ -1,5 +1,5 @@
 import type { Transaction, Transactions } from "../../../../event-log/transactions.js";
-import { queryPrepared } from "../../../../platform/database/prepared-statements.js";
+import { inOneRoundTrip, queryPrepared } from "../../../../platform/database/prepared-statements.js";
 import { NotFound } from "../../../../platform/graphql/domain-errors.js";
 import { requireId } from "../../../../platform/graphql/input.js";
 import { findIn } from "../../../../platform/graphql/row-loaders.js";
@@ -7,10 +7,13 @@ import { refuse } from "../../../../platform/kernel/refusal.js";
 import type { Viewer } from "../../../identity/viewer.policy.js";
 import { RATES } from "../../../quotas.rules.js";
 import { refuseState } from "../../../refusals.js";
+import { requireReplaces, requireSeen } from "../../../require-seen.js";
 import { requireNotOver } from "../../../round-table/access.js";
 import { readSeatedMembers, requireActingAmong } from "../../../round-table/acting-delegation.js";
+import { AutomaticCheckIn, readPresenceCheck } from "../../../round-table/attendance/automatic-check-in.js";
 import { lockRates } from "../../../round-table/limit-rate.js";
-import { type Recorder, type RoomBatch, RoomQueue } from "../../../round-table/room-queue.js";
+import { ownDelegationIds, type Recorder, type RoomBatch, RoomQueue } from "../../../round-table/room-queue.js";
+import { wordingGuard } from "../amendment-guards.js";
 import { Amendment } from "../amendment.entity.js";
 import { shownAmendmentById } from "../amendment.loaders.js";
 import { isWithdrawable } from "../amendment.rules.js";
@@ -18,29 +21,34 @@ import { lockPositions, type NewPosition } from "./lock-positions.js";
 import type { Stance } from "./position.enums.js";
 import { PositionTakenEvent } from "./position.events.js";
 import type { TakePositionInput } from "./position.inputs.js";
-import { readSharedWordings, requireWording } from "./stored-positions.js";
+import { readSharedWordings } from "./stored-positions.js";
 
 interface SentPosition {
   readonly onBehalfOfId: string | null;
   readonly stance: Stance | null;
   readonly wordingHash: string | null;
+  readonly expectedStance: Stance | null | undefined;
 }
 
 /** Positions take the shared lock of the round table and an agreement the exclusive one, so it sees every opposition before it. */
 export class PositionService {
   private readonly queue: RoomQueue<SentPosition, Amendment>;
+  private readonly checkIn: AutomaticCheckIn;
 
   constructor(transactions: Transactions) {
+    this.checkIn = new AutomaticCheckIn(transactions);
     this.queue = new RoomQueue(transactions, { subject: Amendment, prepare: preparePositions });
   }
 
   /** Replaces the earlier position of the delegation. Safe to repeat. */
   take(viewer: Viewer, input: TakePositionInput): Promise<Amendment> {
-    return this.queue.run(viewer, requireId(input.amendmentId), {
+    const position = {
       onBehalfOfId: input.onBehalfOfId == null ? null : requireId(input.onBehalfOfId),
       stance: input.stance ?? null,
       wordingHash: input.wordingHash ?? null,
-    });
+      expectedStance: input.expectedStance,
+    };
+    return this.checkIn.around(viewer, () => this.queue.run(viewer, requireId(input.amendmentId), position));
   }
 }
 
@@ -56,15 +64,18 @@ async function preparePositions(
   const amendment = (await findIn(tx, shownAmendmentById, id)) ?? refuse(new NotFound());
   const wordings = await readSharedWordings(tx, id);
   const namedIds = requests.flatMap(({ item }) => item.onBehalfOfId ?? []);
-  const ownIds = requests.flatMap(({ admission }) => admission.seat?.delegationId ?? []);
   const seatedIds = await readSeatedMembers(tx, roundTable.id, namedIds);
   const rates = await lockRates(tx, requests, "positions", RATES.positions);
-  const positions = await lockPositions(tx, wordings, [...ownIds, ...seatedIds]);
+  const delegationIds = [...ownDelegationIds(requests), ...seatedIds];
+  const [positions, requirePresent] = await inOneRoundTrip([
+    lockPositions(tx, wordings, delegationIds),
+    readPresenceCheck(tx, roundTable.id, delegationIds),
+  ]);
   const taken: (NewPosition & { by: string })[] = [];
   return {
-    decide({ accountId, admission, item: { onBehalfOfId, stance, wordingHash } }) {
+    decide({ accountId, admission, item: { onBehalfOfId, stance, wordingHash, expectedStance } }) {
       const { delegationId, isByStaff } = requireActingAmong(seatedIds, admission, onBehalfOfId, "take a position");
-      requireWording(wordings, amendment, wordingHash);
+      if (stance !== null || wordingHash !== null) requireSeen(wordingGuard(wordings, amendment, wordingHash));
       rates.check(admission);
       const position = { delegationId, stance, isNotedByStaff: isByStaff };
       // A retry succeeds also after the decision.
@@ -76,6 +87,8 @@ async function preparePositions(
             amendment,
             `The amendment is ${amendment.state}, and takes no more positions.`,
           );
+        requireReplaces("expectedStance", expectedStance, positions.stanceOf(delegationId));
+        if (stance !== null) requirePresent({ delegationId, admission });
         positions.set(position);
         taken.push({ ...position, by: accountId });
       }

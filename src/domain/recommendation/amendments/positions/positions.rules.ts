@@ -57,7 +57,7 @@ function byTime(one: AmendmentPosition, other: AmendmentPosition): number {
  * Only an amendment to it gives an amendment words that its opponents have not seen. Other adoptions move or shorten it, and must not
  * clear an opposition to what remains.
  */
-function hashOf({ id }: Amendment, adoptedSubs: readonly Amendment[]): string {
+export function hashOf({ id }: Amendment, adoptedSubs: readonly Amendment[]): string {
   const subs = adoptedSubs.map(({ number }) => number);
   return createHash("sha256").update(canonicalJson({ id, subs })).digest("hex");
 }

@@ -1,7 +1,6 @@
 import { type EntityManager, In } from "typeorm";
 import { columnsOf, queryPrepared, toEntity } from "../../../../platform/database/prepared-statements.js";
 import type { Written } from "../../../../platform/database/written.js";
-import { refuseState } from "../../../refusals.js";
 import type { ActingDelegation } from "../../../round-table/acting-delegation.js";
 import { Amendment } from "../amendment.entity.js";
 import { isInText } from "../amendment.rules.js";
@@ -28,14 +27,6 @@ async function readAlike(tx: EntityManager, amendmentId: string): Promise<Amendm
     [amendmentId],
   );
   return rows.map((row) => toEntity(tx, Amendment, row));
-}
-
-/** Throws `InvalidState` if the viewer saw another wording. Returns the hash of the current one. */
-export function requireWording(wordings: readonly Wording[], amendment: Amendment, seen?: string | null): string {
-  const hash = hashIn(wordings, amendment.id);
-  if (seen != null && seen !== hash)
-    refuseState("WORDING_CHANGED", amendment, "The wording of the amendment has changed. Read it again.");
-  return hash;
 }
 
 export async function readPositions(tx: EntityManager, wordings: readonly Wording[]): Promise<AmendmentPosition[]> {

@@ -1,7 +1,7 @@
 import type { EntityManager } from "typeorm";
 import type { Transactions } from "../../../../event-log/transactions.js";
 import { requireId } from "../../../../platform/graphql/input.js";
-import { NotFound, StaleVersion } from "../../../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../../../platform/graphql/domain-errors.js";
 import { uuidv7 } from "../../../../platform/kernel/ids.js";
 import { refuse } from "../../../../platform/kernel/refusal.js";
 import { Conference } from "../../../conference/conference.entity.js";
@@ -9,6 +9,7 @@ import { RuleSet } from "../../../conference/rule-sets/rule-set.entity.js";
 import type { Viewer } from "../../../identity/viewer.policy.js";
 import { RATES } from "../../../quotas.rules.js";
 import { refuseInput } from "../../../refusals.js";
+import { requireVersion } from "../../../require-seen.js";
 import { lockRow, requireOpen } from "../../../round-table/access.js";
 import { limitRate } from "../../../round-table/limit-rate.js";
 import type { RoundTable } from "../../../round-table/round-table.entity.js";
@@ -37,8 +38,7 @@ export class AmendmentProposalService {
       const proposer = await requireAmendmentProposer(tx, access, { onBehalfOfId, isChairsProposal });
       requireOpen(roundTable);
       await requireAmendable(tx, recommendation);
-      if (recommendation.currentVersion !== input.expectedVersion)
-        refuse(new StaleVersion(recommendation.currentVersion));
+      requireVersion(input.expectedVersion, recommendation.currentVersion);
       await limitRate(tx, admission, "drafting", RATES.drafting);
       if (requested.parentId !== null) await requireSubAmendments(tx, roundTable);
       return addAmendment(tx, recommendation, {

@@ -106,7 +106,7 @@ export function ReportAgain({ rankingId }: { readonly rankingId: string }) {
   const report = useAction(BoardReportPrioritiesDocument);
   const say = useReportChange();
   const send = async (): Promise<void> => {
-    const outcome = await report.run({ input: { rankingId, replacesOutdated: true } });
+    const outcome = await report.run({ input: { rankingId } });
     if (outcome?.kind === "done") say(t("board.report.corrected"), null);
   };
   return (

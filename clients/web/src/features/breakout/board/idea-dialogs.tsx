@@ -6,6 +6,7 @@ import { Dialog } from "../../../parts/forms/dialog.js";
 import { nameOf } from "../../../parts/names.js";
 import { Problem } from "../../../parts/problem.js";
 import { useDraft } from "../../../parts/forms/use-draft.js";
+import { AbsentNotice } from "../../chair/absent-notice.js";
 import { useRoundTable } from "../../chair/round-table-context.js";
 import { useBoard } from "./board-context.js";
 import type { Idea } from "../state/breakout-state.js";
@@ -18,7 +19,8 @@ import { Participation } from "../participation/participation.js";
 /** Enters an idea for a delegation that has said it aloud. */
 export function AloudDialog({ onClose }: Closable) {
   const { breakout, placed } = useBoard();
-  const { speaker } = useRoundTable().roundTable;
+  const { roundTable, seats } = useRoundTable();
+  const { speaker } = roundTable;
   const id = useId();
   const post = usePostIdea(breakout);
   const draft = useIdeaDraft(`idea said in ${breakout.id}`);
@@ -50,6 +52,7 @@ export function AloudDialog({ onClose }: Closable) {
     <Dialog title={t("board.aloud.title")} onClose={onClose} actions={actions}>
       <form id={id} className="idea-form" onSubmit={draft.submit(send)}>
         <DelegationField value={delegationId} onChoose={delegation.write} />
+        {post.problem && <AbsentNotice delegation={seats.get(delegationId)?.delegation} />}
         <div className="idea-form" onInput={() => chosenId || delegation.write(delegationId)}>
           <IdeaFields draft={draft} legend={t("board.aloud.idea")} shownAs={t("breakout.form.writtenIn")} />
         </div>

@@ -8,7 +8,7 @@ import {
 } from "../../../api/generated/breakout-board.js";
 import { t } from "../../../messages/messages.js";
 import { idempotencyKey } from "../../../parts/forms/action.js";
-import { detectLanguage } from "../../../parts/languages/detect-language.js";
+import { detectLanguage } from "../../../../../../common/detect-language.js";
 import { shortTitleOf } from "../../../parts/round-table/topic-title.js";
 import { useSend } from "../../../parts/forms/use-send.js";
 import { useRoundTable } from "../../chair/round-table-context.js";

@@ -126,7 +126,9 @@ export function EditIdea({ idea, delegationId = null, children, onSaved, onClose
   const draft = useIdeaDraft(ideaDraft(idea.id), idea);
   const edit = useAction(BreakoutEditIdeaDocument);
   const save = async (): Promise<boolean> => {
-    const outcome = await edit.run({ input: { ideaId: idea.id, delegationId, ...draft.input } });
+    const outcome = await edit.run({
+      input: { ideaId: idea.id, expectedVersion: idea.version, delegationId, ...draft.input },
+    });
     if (outcome?.kind !== "done") return false;
     onSaved?.(outcome.success.idea.id);
     onClose();

@@ -3,10 +3,11 @@ import { t } from "../../../messages/messages.js";
 import { Icon } from "../../../parts/icon.js";
 import { Loading } from "../../../parts/frame/loading.js";
 import { nameOf } from "../../../parts/names.js";
+import { CheckInButton } from "../../delegation/check-in-button.js";
 import { useMarkIdeasRead } from "../../unread/use-mark-read.js";
 import { NewText } from "../../writing/lazy-writing.js";
 import { useView, type View } from "../../delegation/place.js";
-import type { Item, Viewer } from "../../delegation/viewer.js";
+import { type Item, mustCheckInFirst, type Viewer } from "../../delegation/viewer.js";
 import type { Topic } from "../state/breakout-state.js";
 import { titleOf } from "../../../parts/round-table/topic-title.js";
 import { TranslationScope } from "../../translation/scope.js";
@@ -58,7 +59,12 @@ export function PhoneBreakout(props: PhoneProps) {
           <Icon name="back" /> {t("delegate.tab.agenda")}
         </button>
       )}
-      {breakout ? (
+      {breakout && isOpen && mustCheckInFirst(viewer, breakout.hidesNames) ? (
+        <>
+          <p className="notice">{t("delegate.seat.first")}</p>
+          {onClose && <CheckInButton roundTableId={roundTable.id} isMain />}
+        </>
+      ) : breakout ? (
         <TranslationScope of={{ agendaItemId: item.id }}>
           <Participation
             participant={{

@@ -80,8 +80,9 @@ function useChoice({ breakout, sendAnswer }: Participant, { id: rankingId, prior
   };
   const submit = async (): Promise<void> => {
     setRefusal(chosen.length === 0 ? t("breakout.rank.none") : null);
+    const expectedTopicIds = answer ? answer.topicIds && [...answer.topicIds] : [];
     const mutate = async (): Promise<boolean> =>
-      (await send.run({ input: { rankingId, topicIds: chosen } }))?.kind === "done";
+      (await send.run({ input: { rankingId, topicIds: chosen, expectedTopicIds } }))?.kind === "done";
     if (chosen.length > 0 && !tooMany && (await sendAnswer(rankingId, chosen, mutate))) draft.remove();
   };
   const isColleagues =

@@ -1,6 +1,5 @@
 import type { ReactNode } from "react";
 import { t } from "../../../messages/messages.js";
-import { rankOf } from "../../../parts/round-table/rank.js";
 import type { Ranking, Topic } from "../state/breakout-state.js";
 import { TopicLabel } from "./idea-parts.js";
 import { useFoldedTitle } from "./use-folded-title.js";
@@ -31,8 +30,8 @@ function Row({
   const { answerCount, priorityCount } = ranking;
   const { title, unfold } = useFoldedTitle(topic);
   return (
-    <li data-top={(rank <= priorityCount && count > 0) || undefined}>
-      <span className="ranked-place number">{rankOf({ rank, count })}</span>
+    <li data-top={(rank !== null && rank <= priorityCount) || undefined}>
+      <span className="ranked-place number">{rank}</span>
       <strong>{title}</strong>
       <span className="ranked-count number">{t("breakout.result.count", { count, of: answerCount })}</span>
       <span className="ranked-bar" aria-hidden="true">

@@ -33,6 +33,8 @@ export default function LeadStrip({ roundTableId, isAsked }: LeadStripProps) {
       <b id="you-lead">{t("inRegion.youLead")}</b>
       {step?.run ? (
         <StepButton label={step.label} isBusy={step.isBusy} isPlain={isAsked} onPress={step.run} />
+      ) : step?.wayOut ? (
+        <StepButton label={step.wayOut} isBusy={false} isPlain={isAsked} onPress={() => toChairsPage?.()} />
       ) : (
         <p className="small">{step?.notes[0] ?? step?.label}</p>
       )}

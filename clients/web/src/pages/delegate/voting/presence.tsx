@@ -1,5 +1,6 @@
 import { useState } from "react";
-import { DelegateCheckInDocument, DelegateCheckOutDocument } from "../../../api/generated/delegate.js";
+import { DelegateCheckOutDocument } from "../../../api/generated/delegate.js";
+import { CheckInButton } from "../../../features/delegation/check-in-button.js";
 import { useAction } from "../../../parts/forms/action.js";
 import { t } from "../../../messages/messages.js";
 import { nameOf } from "../../../parts/names.js";
@@ -20,30 +21,6 @@ export function CheckIn({ viewer }: { readonly viewer: Viewer }) {
       {why && <p className="notice">{t(why)}</p>}
       <CheckInButton roundTableId={roundTable.id} isMain />
     </section>
-  );
-}
-
-/** Checks the user in. The delegation may be present already because a colleague is. */
-export function CheckInButton(props: { readonly roundTableId: string; readonly isMain?: boolean }) {
-  const checkIn = useAction(DelegateCheckInDocument);
-  const [isDone, setDone] = useState(false);
-  const run = async (): Promise<void> => {
-    const outcome = await checkIn.run({ input: { roundTableId: props.roundTableId } });
-    setDone(outcome?.kind === "done");
-  };
-  if (isDone && !props.isMain) return <p role="status">{t("delegate.seat.done")}</p>;
-  return (
-    <>
-      <Problem message={checkIn.problem} />
-      <button
-        type="button"
-        className={props.isMain ? "button is-main is-wide" : "button"}
-        disabled={checkIn.isBusy}
-        onClick={() => void run()}
-      >
-        {t(props.isMain ? "delegate.seat.checkIn" : "delegate.seat.checkInToo")}
-      </button>
-    </>
   );
 }
 

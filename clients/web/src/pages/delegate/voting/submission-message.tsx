@@ -1,8 +1,8 @@
+import { CheckInButton } from "../../../features/delegation/check-in-button.js";
 import { useApp, useFeed, useTimes } from "../../../parts/app-context.js";
 import { errorMessage } from "../../../parts/forms/action.js";
 import type { ConferenceTimes } from "../../../messages/formats.js";
 import { isKey, t } from "../../../messages/messages.js";
-import { CheckInButton } from "./presence.js";
 import type { Submission, VoteRejection, VotingFormState } from "./vote-sender.js";
 
 /** Returns the message for a rejected vote: a special one for voting if it exists, else the general one. */

@@ -51,6 +51,8 @@ export interface VoteTarget {
   readonly ballotId: string;
   readonly mode: BallotMode;
   readonly isChange: boolean;
+  /** The vote that a change replaces. A request that was held up then undoes no later change. */
+  readonly replaced: VoteChoice | null;
   /** How often the delegation has been called; 0 if the ballot is not a roll-call vote. */
   readonly calls: number;
 }
@@ -129,7 +131,8 @@ export class VoteSender {
     const before = this.pendingVotes.get(target.ballotId);
     // A retry of the same choice reuses the idempotency key, so that the vote counts once even if the first request
     // still arrives.
-    const isSame = before?.choice === form.draft && before.isChange === target.isChange;
+    const isSame =
+      before?.choice === form.draft && before.isChange === target.isChange && before.replaced === target.replaced;
     const key = isSame ? before.key : idempotencyKey();
     const vote: PendingVote = { ...target, api, choice: form.draft, key, openRequests: 0, isSettled: false };
     this.pendingVotes.set(target.ballotId, vote);
@@ -176,7 +179,8 @@ export class VoteSender {
   private async handleRejected(vote: PendingVote, rejection: VoteRejection): Promise<void> {
     await loadRefusals();
     // Loads the vote that the delegation has already cast, so that the page shows it.
-    if (rejection.code === "ALREADY_VOTED") await fetchOwnVote(vote.api, vote.ballotId, () => vote.isSettled);
+    if (rejection.code === "ALREADY_VOTED" || rejection["reason"] === "ANSWER_CHANGED")
+      await fetchOwnVote(vote.api, vote.ballotId, () => vote.isSettled);
     if (!vote.isSettled) this.fail(vote, { kind: "refused", rejection });
   }
 
@@ -235,6 +239,7 @@ async function sendVote({
   ballotId,
   mode,
   isChange,
+  replaced,
   choice,
   key,
 }: PendingVote): Promise<"recorded" | VoteRejection | null> {
@@ -243,9 +248,10 @@ async function sendVote({
   if (mode === "SECRET") {
     const input = { ballotId, optionId: choice, idempotencyKey: key };
     answer = (await api.urql.mutation(DelegateCastSecretVoteDocument, { input }).toPromise()).data?.castSecretVote;
-  } else if (isChange)
-    answer = (await api.urql.mutation(DelegateChangeVoteDocument, { input: named }).toPromise()).data?.changeVote;
-  else answer = (await api.urql.mutation(DelegateCastVoteDocument, { input: named }).toPromise()).data?.castVote;
+  } else if (isChange) {
+    const input = { ...named, expectedChoice: replaced };
+    answer = (await api.urql.mutation(DelegateChangeVoteDocument, { input }).toPromise()).data?.changeVote;
+  } else answer = (await api.urql.mutation(DelegateCastVoteDocument, { input: named }).toPromise()).data?.castVote;
   if (answer?.["ballot"]) return "recorded";
   return answer?.code === undefined ? null : { ...answer, code: answer.code };
 }

@@ -42,7 +42,8 @@ const hasVoted = ({ myVote, hasVoted: inTheBox }: Ballot): boolean => myVote !==
 export function Vote({ ballot, viewer }: { readonly ballot: Ballot; readonly viewer: Viewer }) {
   const isVoted = hasVoted(ballot);
   const calls = ballot.calledDelegations.filter(({ delegation }) => delegation.id === viewer.delegation.id).length;
-  const voting = useVoting({ ballotId: ballot.id, mode: ballot.mode, isChange: isVoted, calls });
+  const replaced = ballot.myVote?.choice ?? null;
+  const voting = useVoting({ ballotId: ballot.id, mode: ballot.mode, isChange: isVoted, replaced, calls });
   const { form } = voting;
   useFocusKept(isVoted && !form.isChanging, isSubmitting(form));
   if (!isTakingVotes(ballot)) return form.submission && <SubmissionMessage form={form} retry={voting.retry} />;

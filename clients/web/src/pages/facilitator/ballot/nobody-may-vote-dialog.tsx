@@ -11,9 +11,10 @@ export function NobodyMayVoteDialog({ onClose }: { readonly onClose: () => void 
   const pending = seats
     .map(({ delegation }) => delegation)
     .filter(({ kind, credentials }) => kind === "MEMBER" && credentials === "PENDING");
+  const isNobody = useNobodyMayVote();
   return (
     <Dialog
-      title={t("opening.nobody.title")}
+      title={t(isNobody ? "opening.nobody.title" : "opening.nobody.tooFew")}
       onClose={onClose}
       actions={
         <>
@@ -28,7 +29,11 @@ export function NobodyMayVoteDialog({ onClose }: { readonly onClose: () => void 
         </>
       }
     >
-      <p className="notice is-warning">{t(pending.length > 0 ? "opening.nobody.accept" : "opening.nobody.other")}</p>
+      <p className="notice is-warning">
+        {t(
+          pending.length > 0 ? "opening.nobody.accept" : isNobody ? "opening.nobody.other" : "opening.nobody.suspended",
+        )}
+      </p>
       {pending.length > 0 && <p>{t("opening.nobody.pending", { names: list(pending.map(nameOf)) })}</p>}
     </Dialog>
   );

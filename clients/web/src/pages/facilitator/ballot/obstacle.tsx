@@ -16,7 +16,9 @@ import { t } from "../../../messages/messages.js";
 import { enumLabel } from "../../../parts/forms/action.js";
 import { Icon } from "../../../parts/icon.js";
 import { usePolledQuery } from "../../../parts/requests/use-polled-query.js";
+import { noQuorumSentence } from "../../../parts/round-table/quorum.js";
 import { NobodyMayVoteDialog } from "./nobody-may-vote-dialog.js";
+import { SettleFirstDialog } from "./settle-first-dialog.js";
 
 /** Takes the place of a step that the server would refuse: it says what must happen first, and leads there if it can. */
 export function ObstacleStep({ obstacle, of }: { readonly obstacle: Obstacle; readonly of?: TextDetails }) {
@@ -42,7 +44,11 @@ export function ObstacleStep({ obstacle, of }: { readonly obstacle: Obstacle; re
       : undefined,
     ballots: undefined,
     credentials: [t("obstacle.why"), opening(NobodyMayVoteDialog, {})],
-    quorum: [t("action.toPeople"), showPeople],
+    quorum: lacksVotes(roundTable)
+      ? [t("obstacle.why"), opening(NobodyMayVoteDialog, {})]
+      : [t("action.toPeople"), showPeople],
+    proposals: [`${t("obstacle.proposals.do")} …`, opening(SettleFirstDialog, { text: text! })],
+    references: [`${t("obstacle.references.do")} …`, opening(SettleFirstDialog, { text: text! })],
     languages: [labelOfAction(translating), translating.run],
     draftingGroup: toOtherText,
     sponsors: toOtherText,
@@ -58,10 +64,12 @@ export function ObstacleStep({ obstacle, of }: { readonly obstacle: Obstacle; re
   return <NextButton label={label} note={note} onPress={run} />;
 }
 
+/** Whether delegations that are present would make a difference if they could vote. */
+const lacksVotes = ({ state, quorum }: RoundTable): boolean => state === "OPEN" && quorum.withoutVoteCount > 0;
+
 export function sentenceOn(obstacle: Obstacle, text: TextDetails | null, { quorum, conference }: RoundTable): string {
   if (obstacle === "ballots") return t("quota.ballots", { limit: QUOTAS.ballots });
-  if (obstacle === "quorum")
-    return t("obstacle.quorum", { present: quorum.presentCount, required: quorum.requiredCount });
+  if (obstacle === "quorum") return noQuorumSentence(quorum);
   if (obstacle === "sponsors")
     return t("obstacle.sponsors", { has: text!.sponsors.length, required: conference.ruleSet.minimumSponsors });
   if (obstacle !== "languages") return t(`obstacle.${obstacle}`);

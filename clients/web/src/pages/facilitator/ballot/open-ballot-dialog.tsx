@@ -1,6 +1,6 @@
 import { type FormEvent, useState } from "react";
 import type { BallotMode } from "../../../api/generated/types.js";
-import { ProposalWarning } from "../../../features/amendments/waiting-proposals.js";
+import { ProposalsOfText } from "../../../features/amendments/waiting-proposals.js";
 import { useRoundTable } from "../../../features/chair/round-table-context.js";
 import { numberOf } from "../../../features/chair/text-query.js";
 import type { Amendment, TextDetails } from "../../../features/chair/types.js";
@@ -84,15 +84,15 @@ export function OpenBallotDialog({ text, amendmentId, mode: firstMode, onClose }
 
 /** What the vote is about, with the references that it affects. */
 function Subject({ text, amendmentId }: Pick<OpenBallotDialogProps, "text" | "amendmentId">) {
-  const { waitingProposals } = useCurrentText(text);
+  const current = useCurrentText(text);
   return (
     <>
       <div className="passage">
         {amendmentId ? <AmendedText text={text} amendmentId={amendmentId} /> : <p dir="auto">{text.title}</p>}
       </div>
-      {!amendmentId && <ProposalWarning count={waitingProposals.length} />}
+      {!amendmentId && current.waitingProposals.length > 0 && <ProposalsOfText viewer={null} text={current} />}
       {!amendmentId && <TwinNote textId={text.id} />}
-      <References text={text} amendmentId={amendmentId} />
+      <References text={current} amendmentId={amendmentId} />
     </>
   );
 }

@@ -12,7 +12,7 @@ import { enumLabel, useAction } from "../../../parts/forms/action.js";
 import { useApp } from "../../../parts/app-context.js";
 import { majorityLabel } from "../../../parts/ballot/majority-label.js";
 import { useDraft } from "../../../parts/forms/use-draft.js";
-import { hasDeadline, termsOf, useRules } from "./ballot-terms.js";
+import { hasDeadline, termsOf, useCurrentText, useRules } from "./ballot-terms.js";
 import { trackOpenings } from "./track-openings.js";
 import { usualTerms } from "../../../features/chair/usual-terms.js";
 
@@ -31,6 +31,11 @@ export function useNewBallot(subject: BallotSubject, firstMode?: BallotMode) {
   const [hasOpened] = useState(trackOpenings);
   const terms = useTerms(subject, firstMode);
   const { mode, majority, tallyVisibility, minutes, question, ruleSet } = terms;
+  // A dialog keeps the wording with which it was opened, until a refusal has told the chair to read the new one.
+  const [wasReworded, setReworded] = useState(false);
+  const current = useCurrentText(text);
+  const wordingHash =
+    (wasReworded ? current : text).amendments.find(({ id }) => id === amendmentId)?.wordingHash ?? null;
   /** Resolves to whether the ballot is open. The server opens none on another version than the chair has seen. */
   const open = async (expectedVersion: number): Promise<boolean> => {
     const isTimed = hasDeadline(mode) && minutes.text !== "none";
@@ -38,11 +43,13 @@ export function useNewBallot(subject: BallotSubject, firstMode?: BallotMode) {
       recommendationId: text.id,
       expectedVersion,
       amendmentId,
+      wordingHash,
       ...termsOf(mode, majority, tallyVisibility),
       ...(question.text.trim() && { question: question.text }),
       closesAt: isTimed ? new Date(clock.now() + Number(minutes.text) * 60_000).toISOString() : null,
     };
     const outcome = await opening.run({ input });
+    if (outcome?.kind === "refused" && outcome.reason === "WORDING_CHANGED") setReworded(true);
     if (!hasOpened(input, outcome)) return false;
     const restore = terms.forget();
     const cancel = (ballotId: string) => {

@@ -87,10 +87,8 @@ function useHasWarnings({ text, amendmentId }: BallotSubject): boolean | undefin
     { changedBy: changesText(text.id), pause: !amendmentId },
   );
   const hasWaited = useSettled("", PATIENCE);
-  const shifted = amendmentId
-    ? (isCurrent || hasWaited) && data?.amendment?.shiftedReferences
-    : text.currentVersion.shiftedReferences;
-  if (!quorum.isMet || (!amendmentId && text.waitingProposals.length > 0)) return true;
+  const shifted = amendmentId ? (isCurrent || hasWaited) && data?.amendment?.shiftedReferences : [];
+  if (!quorum.isMet) return true;
   if (seats.some(({ isPresent, delegation }) => isPresent && waitsForCredentials(delegation))) return true;
   const amendment = text.amendments.find(({ id }) => id === amendmentId);
   if (amendment && wouldBeTooLong({ paragraphs: text.currentVersion.original, amendment })) return true;

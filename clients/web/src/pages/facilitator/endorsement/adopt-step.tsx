@@ -12,6 +12,7 @@ import { Dialog } from "../../../parts/forms/dialog.js";
 import type { Closable } from "../../../parts/forms/form-dialog.js";
 import { Problem } from "../../../parts/problem.js";
 import { useSend } from "../../../parts/forms/use-send.js";
+import { noQuorumSentence } from "../../../parts/round-table/quorum.js";
 import { useBallot } from "../ballot/ballot-panel.js";
 import { WithoutVote } from "../ballot/close-vote-dialog.js";
 import { pendingReadIns } from "../ballot/read-ins.js";
@@ -93,11 +94,7 @@ function AdoptDialog({ ballotIds, onClose }: Closable & { readonly ballotIds: re
           <Entry key={row.id} row={row} />
         ))}
       </ul>
-      {!quorum.isMet && (
-        <p className="notice is-warning">
-          {t("obstacle.quorum", { present: quorum.presentCount, required: quorum.requiredCount })}
-        </p>
-      )}
+      {!quorum.isMet && <p className="notice is-warning">{noQuorumSentence(quorum)}</p>}
       <p className="small quiet">{t("endorse.forGood")}</p>
       <Problem message={problem} />
     </Dialog>

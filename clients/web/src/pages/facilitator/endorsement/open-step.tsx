@@ -18,6 +18,7 @@ import { isListMode } from "../../../parts/ballot/joint-ballots.js";
 import { majorityLabel } from "../../../parts/ballot/majority-label.js";
 import { useDraft } from "../../../parts/forms/use-draft.js";
 import { useSend } from "../../../parts/forms/use-send.js";
+import { noQuorumSentence } from "../../../parts/round-table/quorum.js";
 import { Choice, termsOf, useRules } from "../ballot/ballot-terms.js";
 
 /** Opens a ballot on each of these texts, with Undo. Roll-call and secret ballots go one at a time. */
@@ -40,11 +41,10 @@ export function OpenStep({ rows }: { readonly rows: readonly Row[] }) {
         onPress={() => goTo({ textId: rows[0]!.id, stage: "vote" })}
       />
     );
-  const { isMet, presentCount: present, requiredCount: required } = roundTable.quorum;
   const similar = rows.filter(({ id }) => twinsOf(id).length > 0).map(({ title }) => title);
-  const warning = isMet
+  const warning = roundTable.quorum.isMet
     ? similar.length > 0 && t("endorse.hasTwins", { texts: listOf(similar) })
-    : t("obstacle.quorum", { present, required });
+    : noQuorumSentence(roundTable.quorum);
   const rule = ruleSet.majorities.find(({ name }) => name === majority);
   const summary = [mode !== "CONSENSUS" && majorityLabel(majority, rule), enumLabel("mode", mode)];
   return (

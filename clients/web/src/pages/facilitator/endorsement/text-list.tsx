@@ -184,13 +184,8 @@ function Notes({
         </p>
       </>
     );
-  if (standing === "ready")
-    return (
-      <>
-        {ballot?.decision?.outcome === "NO_QUORUM" && result}
-        <References text={text} />
-      </>
-    );
+  if (standing === "ready") return ballot?.decision?.outcome === "NO_QUORUM" && result;
+  if (standing === "references") return <References text={text} />;
   if (standing === "changes" || standing === "objected") return <p className="notice">{t("vote.changesFirst")}</p>;
   return (
     <p className="notice is-warning leads-on">

@@ -1,4 +1,4 @@
-import { type ReactNode, useState } from "react";
+import type { ReactNode } from "react";
 import { FacilitatorCallAttendanceDocument } from "../../../api/generated/facilitator-actions.js";
 import { PeopleEarlyCheckInsDocument } from "../../../api/generated/people.js";
 import type { PeopleEarlyCheckInsQuery } from "../../../api/generated/types.js";
@@ -16,7 +16,10 @@ import { useRoundTableQuery } from "../../../parts/requests/use-round-table-quer
 
 const changedBy = ofType(/^(AttendanceCalled|SeatsChanged)Event/);
 
-/** Shows the check-ins of earlier days in place of the first opening, until the chair clears or keeps them. */
+/**
+ * The opening clears the check-ins of earlier days. Where it needs a quorum, they are cleared first, so that the page shows who
+ * is really there, and the phones ask for the check-in.
+ */
 export function AfterEarlyCheckIns({ children }: { readonly children: ReactNode }) {
   // Midnight has no event. A new key asks again.
   return <EarlyCheckIns key={useTimes().date(useNow())}>{children}</EarlyCheckIns>;
@@ -26,28 +29,21 @@ function EarlyCheckIns({ children }: { readonly children: ReactNode }) {
   const { roundTable } = useRoundTable();
   const { act, report } = useAct();
   const times = useTimes();
-  const [areKept, setKept] = useState(false);
   const early = useEarlyCheckIns();
-  if (early.length === 0 || areKept) return children;
+  if (early.length === 0) return children;
   const names = early.map(({ delegation, checkedInAt }) => `${nameOf(delegation)} (${day(times.date(checkedInAt))})`);
   const clear = async (): Promise<void> => {
-    const input = { roundTableId: roundTable.id, entries: [], clearsEarlyCheckIns: true };
+    const input = { roundTableId: roundTable.id, entries: [] };
     if (await act(FacilitatorCallAttendanceDocument, { input })) report(t("early.cleared"), null);
   };
-  const note = (
-    <p className="notice is-warning">
-      {t("early.words", { names: someOf(names) })}{" "}
-      <button type="button" className="button is-small is-plain" onClick={() => setKept(true)}>
-        {t("early.keep")}
-      </button>
-    </p>
-  );
+  const note = <p className="notice is-warning">{t("early.words", { names: someOf(names) })}</p>;
   return <NextButton label={t("early.clear")} note={note} onPress={clear} />;
 }
 
-export function useEarlyCheckIns(): NonNullable<NonNullable<PeopleEarlyCheckInsQuery["roundTable"]>["earlyCheckIns"]> {
+function useEarlyCheckIns(): NonNullable<NonNullable<PeopleEarlyCheckInsQuery["roundTable"]>["earlyCheckIns"]> {
   const { roundTable, mayPreside } = useRoundTable();
-  const pause = roundTable.state !== "SCHEDULED" || !mayPreside;
+  const needsQuorum = roundTable.conference.ruleSet.quorum.at.includes("OPEN_SITTING");
+  const pause = roundTable.state !== "SCHEDULED" || !mayPreside || !needsQuorum;
   const variables = { id: roundTable.id, locale: locale() };
   const { data } = useRoundTableQuery(PeopleEarlyCheckInsDocument, variables, { changedBy, pause });
   return (!pause && data?.roundTable?.earlyCheckIns) || [];

@@ -23,7 +23,6 @@ import { HallScreenDialog } from "./hall-screen-dialog.js";
 import { RenameDialog } from "./rename-dialog.js";
 import { CloseSittingDialog, EndTodayDialog, SuspendDialog } from "./sitting-dialogs.js";
 import { useAgendaMoves } from "./use-agenda-moves.js";
-import { useEarlyCheckIns } from "./early-check-ins.js";
 
 export function useMeetingActions(): ChairAction[] {
   const { roundTable } = useRoundTable();
@@ -32,9 +31,7 @@ export function useMeetingActions(): ChairAction[] {
   const opening = useOpening();
   const moves = useAgendaMoves();
   const [, navigate] = useLocation();
-  const hasEarlyCheckIns = useEarlyCheckIns().length > 0;
-  const mayOpen =
-    needs.chair ?? unless(!hasEarlyCheckIns, "earlyCheckIns") ?? obstacleTo("openSitting", roundTable, null);
+  const mayOpen = needs.chair ?? obstacleTo("openSitting", roundTable, null);
   const manages = unless(conference.myParticipation?.isSecretariat, "notSecretariat");
   const started = useStartedMeetings(useApp().session)?.find(({ conferenceId }) => conferenceId === conference.id);
   return [

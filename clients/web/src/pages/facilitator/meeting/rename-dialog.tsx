@@ -28,7 +28,7 @@ export function RenameDialog({ onClose }: Closable) {
   const send = async () => {
     if (!stored) return null;
     return isShared
-      ? whole.run({ input: { conferenceId: conference.id, title, renamesNamesakes: true } })
+      ? whole.run({ input: { conferenceId: conference.id, title } })
       : own.run({ input: { roundTableId: id, title } });
   };
   const { isBusy, problem } = isShared ? whole : own;

@@ -37,7 +37,7 @@ export function resultsOf(copy: Copy, countedIds: readonly string[]): string[] {
   return [
     ...(answeredRanking ? [t("stage.priorities")] : ideaCount > 0 ? [t("return.bySupport")] : []),
     ...adopted.map(({ title }) => t("return.text", { title })),
-    ...countedTexts(copy, countedIds).map((text) => t("return.ifAdopted", { title: text.correctedTitle })),
+    ...countedTexts(copy, countedIds).map((text) => t("return.ifAdopted", { title: text.title })),
   ];
 }
 

@@ -45,7 +45,6 @@ export function useSplitting(agendaItemId: string, { hasIdeas, hidesNames }: Ear
       ...(asked && { question: asked, locale: language.locale }),
       hidesNames: hasIdeas ? null : names.text === "hidden",
       ...times,
-      clearsEarlyCheckIns: true,
     };
     const outcome = await splitting.run({ input });
     if (outcome?.kind !== "done") return null;

@@ -30,7 +30,11 @@ function SponsorDialog({ text, onClose }: Closable & { readonly text: TextDetail
   return (
     <EntryDialog
       title={t("aloud.sponsor")}
-      enter={(onBehalfOfId) => send(AloudSponsorDocument, { input: { recommendationId, onBehalfOfId } })}
+      enter={(onBehalfOfId) =>
+        send(AloudSponsorDocument, {
+          input: { recommendationId, expectedVersion: text.currentVersion.number, onBehalfOfId },
+        })
+      }
       takeBack={(onBehalfOfId) => send(AloudWithdrawSponsorshipDocument, { input: { recommendationId, onBehalfOfId } })}
       onClose={onClose}
     >

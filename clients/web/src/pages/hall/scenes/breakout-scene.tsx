@@ -6,7 +6,6 @@ import { useHallWords } from "../../../features/hall/hall-words.js";
 import { Place, varsOf } from "../../../features/priority-table/regions.js";
 import { number } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
-import { rankOf } from "../../../parts/round-table/rank.js";
 import { causeOf } from "../../../parts/failure.js";
 import { IdeaBy, IdeaWords, languageOf, type PartProps, titlesOf, wordingsOf } from "./breakout-contents.js";
 import { Head, Paged, Wordings } from "./breakout-parts.js";
@@ -139,7 +138,7 @@ function Result({ ranking, ...props }: PartProps & { readonly ranking: Ranking }
         <ol className="hall-ranking">
           {result?.map(({ topic, rank, count }) => (
             <li key={topic.id}>
-              <Place rank={rankOf({ rank, count })} top={priorityCount} />
+              <Place rank={rank} top={priorityCount} />
               <Wordings wordings={titlesOf(topic, props)} />
               <Strokes count={count} of={answerCount} />
               <span className="number">

@@ -7,7 +7,7 @@ import type {
 } from "../../../api/generated/types.js";
 import { t } from "../../../messages/messages.js";
 import { dateIn, localTime, withOffset } from "../../../parts/dates.js";
-import { detectLanguage } from "../../../parts/languages/detect-language.js";
+import { detectLanguage } from "../../../../../../common/detect-language.js";
 import { BARE_ENDS, endsOf } from "../../../features/consultation/scale.js";
 import {
   originalOf,

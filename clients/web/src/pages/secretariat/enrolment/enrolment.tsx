@@ -14,7 +14,7 @@ import { WideOnly } from "../parts/wide-only.js";
 import "./enrolment.css";
 import { AddDelegationDialog } from "../set-up/add-delegation-dialog.js";
 
-const NO_ANSWERS: ListAnswers = { columns: [], functions: [], countries: [] };
+const NO_ANSWERS: ListAnswers = { columns: [], functions: [], languages: [], countries: [] };
 /** The page names the cause if it cannot read one of the last two. */
 const FILE_TYPES = ".xlsx,.xlsm,.csv,.tsv,.txt,text/csv,text/plain,.xls,.ods";
 
@@ -154,9 +154,10 @@ function withAnswers(earlier: ListAnswers, answers: ListAnswers): ListAnswers {
     ...answers,
     columns: [...earlier.columns!, ...answers.columns!],
     functions: [...earlier.functions!, ...answers.functions!],
+    languages: [...earlier.languages!, ...answers.languages!],
     countries: [...earlier.countries!, ...answers.countries!],
   };
 }
 
-const hasAnswers = ({ columns, functions, countries, countryFromAbove }: ListAnswers): boolean =>
-  columns!.length + functions!.length + countries!.length > 0 || countryFromAbove !== undefined;
+const hasAnswers = ({ columns, functions, languages, countries, countryFromAbove }: ListAnswers): boolean =>
+  columns!.length + functions!.length + languages!.length + countries!.length > 0 || countryFromAbove !== undefined;

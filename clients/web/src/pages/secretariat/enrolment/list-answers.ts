@@ -1,8 +1,8 @@
-import type { DelegateFunction, DelegateListColumnContent } from "../../../api/generated/types.js";
+import type { DelegateFunction, DelegateListColumnContent, Locale } from "../../../api/generated/types.js";
 import { enumLabel } from "../../../parts/forms/action.js";
 import { nameOf, sortNames } from "../../../parts/names.js";
 import { list as listOf } from "../../../messages/formats.js";
-import { t } from "../../../messages/messages.js";
+import { LOCALES, t } from "../../../messages/messages.js";
 import { FUNCTIONS } from "../../../parts/delegate-functions.js";
 import type { DelegateList, DelegationNames, ListAnswers } from "../parts/types.js";
 
@@ -56,6 +56,12 @@ export function questionsAbout(list: DelegateList, delegations: DelegationNames)
       examples: listOf(names),
       options: [nobody, ...(candidates.length > 0 ? delegationOptions(candidates) : options)],
     })),
+    ...list.unknownLanguages.map(({ text, names }) => ({
+      id: `language ${text}`,
+      text: t("list.whichLanguage", { text }),
+      examples: listOf(names),
+      options: [...LOCALES.map((one) => [one, t(`language.${one}`)] as const), [NOBODY, t("list.noLanguage")] as const],
+    })),
     ...(list.linesWithoutCountry.length > 0
       ? [
           {
@@ -80,6 +86,10 @@ export function answersFrom(list: DelegateList, chosen: Readonly<Record<string, 
     functions: list.unknownFunctions.map(({ text }) => ({
       text,
       function: meaning(`function ${text}`) as DelegateFunction | null,
+    })),
+    languages: list.unknownLanguages.map(({ text }) => ({
+      text,
+      language: meaning(`language ${text}`) as Locale | null,
     })),
     countries: list.unknownCountries.map(({ text }) => ({ text, country: meaning(`country ${text}`) })),
     ...(list.linesWithoutCountry.length > 0 ? { countryFromAbove: chosen["above"] === "true" } : {}),

@@ -35,7 +35,7 @@ export function useDelegateList(id: string) {
   const enrol: Enrol = async (lines, dryRun) => {
     const rows = lines.map(rowOf);
     const { data, error } = await client
-      .mutation(SecretariatEnrolDelegatesDocument, { input: { conferenceId: id, dryRun, isStrict: true, rows } })
+      .mutation(SecretariatEnrolDelegatesDocument, { input: { conferenceId: id, dryRun, rows } })
       .toPromise();
     const result = data?.enrolDelegates;
     if (!result) return errorMessage(codeOf(error) ?? "UNANSWERED", {}, times);

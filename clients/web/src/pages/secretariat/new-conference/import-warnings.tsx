@@ -13,7 +13,8 @@ interface ImportWarningsProps {
 export function ImportWarnings({ warnings, wayOut }: ImportWarningsProps) {
   const groups = new Map<string, Warning[]>();
   for (const warning of warnings) {
-    const key = warning.kind === "TEXT_UNCLEAR" ? warning.path : warning.kind;
+    const key =
+      warning.kind === "TEXT_UNCLEAR" || warning.kind === "TRANSLATION_UNCHECKED" ? warning.path : warning.kind;
     groups.set(key, [...(groups.get(key) ?? []), warning]);
   }
   if (groups.size === 0) return null;

@@ -17,6 +17,7 @@ export const PAGES_OF_WARNINGS: Partial<Record<ImportWarningKind, { readonly pat
   NO_FACILITATOR: { path: "set-up", label: "desk.conference" },
   NO_AGENDA: { path: "overview", label: "desk.overview" },
   TEXT_UNCLEAR: { path: "texts", label: "desk.texts" },
+  TRANSLATION_UNCHECKED: { path: "texts", label: "desk.texts" },
 };
 
 /** Says that the conference exists now. Its creator goes on as the secretariat, or hands over its badge. */

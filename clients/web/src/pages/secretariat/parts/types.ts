@@ -21,7 +21,7 @@ export type DelegationNames = NonNullable<SecretariatReadDelegateListQuery["conf
 /** The user's answers to the questions about a list. */
 export type ListAnswers = Pick<
   ReadDelegateListInput,
-  "sheets" | "columns" | "functions" | "countries" | "countryFromAbove"
+  "sheets" | "columns" | "functions" | "languages" | "countries" | "countryFromAbove"
 >;
 
 /** The text of a CSV file, or a workbook in Base64. */

@@ -9,7 +9,6 @@ import {
 } from "../../../api/generated/priority-desk.js";
 import type { Locale, PriorityRowsFieldsFragment } from "../../../api/generated/types.js";
 import { locale, t } from "../../../messages/messages.js";
-import { rankOf } from "../../../parts/round-table/rank.js";
 import { useAction } from "../../../parts/forms/action.js";
 import { useTimes } from "../../../parts/app-context.js";
 import { useDialogs } from "../../../parts/forms/dialog.js";
@@ -143,10 +142,10 @@ function ReportPanel({ desk, report }: { readonly desk: Desk; readonly report: D
               <p>
                 <bdi>{topic[locale()]}</bdi>
                 <span className="small quiet">
-                  {report.isBySupport
-                    ? t("priorities.desk.bySupport", { rank: topic.rank })
-                    : rankOf(topic) === null
-                      ? t("priorities.desk.notChosen")
+                  {topic.rank === null
+                    ? t("priorities.desk.notChosen")
+                    : report.isBySupport
+                      ? t("priorities.desk.bySupport", { rank: topic.rank })
                       : t("priorities.desk.result", { rank: topic.rank, count: topic.count, of: answerCount })}
                   {row && ` · ${t("priorities.desk.inRow", { title: row.title })}`}
                 </span>

@@ -46,7 +46,6 @@ export function DetailsDialog({ onClose }: Closable) {
     ...(workingLanguages && { workingLanguages: [...workingLanguages] }),
     ...(number && { number: Number(number) }),
     conferenceId: conference.id,
-    renamesNamesakes: true,
   };
   const send: SendChange = (attempt) =>
     mutate(StructureChangeConferenceDocument, { input: { ...input, ...attempt }, locale: locale() });

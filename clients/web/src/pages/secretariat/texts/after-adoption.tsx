@@ -6,7 +6,7 @@ import { Dialog, useDialogs } from "../../../parts/forms/dialog.js";
 import type { Closable } from "../../../parts/forms/form-dialog.js";
 import { Problem } from "../../../parts/problem.js";
 import { FigureWarnings } from "./figure-warnings.js";
-import { rightsOf, rowsOf, seenIn, type Text } from "./translation.js";
+import { rightsOf, rowsOf, seenIn, type Text, TITLE } from "./translation.js";
 
 interface AfterAdoptionProps {
   readonly text: Text;
@@ -40,9 +40,11 @@ export function AfterAdoption({ text, to }: AfterAdoptionProps) {
 
 function ConfirmDialog({ text, to, onClose }: AfterAdoptionProps & Closable) {
   const check = useAction(TextsFileTranslationDocument);
-  const rows = rowsOf(text, text.currentVersion.originalLocale, to, {}, () => false).filter(({ changes }) => changes);
+  const all = rowsOf(text, text.currentVersion.originalLocale, to, {}, () => false);
+  const rows = all.filter(({ changes }) => changes);
   const run = async (): Promise<void> => {
-    const input = { ...seenIn(text), locale: to, paragraphs: [], isConformed: true };
+    const expectedText = all.flatMap(({ key, filed }) => (key === TITLE || !filed ? [] : filed)).join("\n\n");
+    const input = { ...seenIn(text), locale: to, paragraphs: [], isConformed: true, expectedText };
     if ((await check.run({ input }))?.kind === "done") onClose();
   };
   return (

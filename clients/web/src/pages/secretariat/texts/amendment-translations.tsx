@@ -54,6 +54,7 @@ export function AmendmentTranslations({ textId, to, rows }: AmendmentTranslation
             <AmendmentItem
               key={one.id}
               amendment={one}
+              version={data!.recommendation!.currentVersion.number}
               to={to}
               filed={translationOf(one) ?? ""}
               before={before ?? ""}
@@ -66,6 +67,8 @@ export function AmendmentTranslations({ textId, to, rows }: AmendmentTranslation
 }
 
 interface AmendmentItemProps {
+  /** The number of the version of the text with which the amendment was loaded. */
+  readonly version: number;
   readonly amendment: Amendment;
   readonly to: Locale;
   /** The translation on the server; an empty text if there is none. */
@@ -74,7 +77,7 @@ interface AmendmentItemProps {
   readonly before: string;
 }
 
-function AmendmentItem({ amendment, to, filed, before }: AmendmentItemProps) {
+function AmendmentItem({ amendment, version, to, filed, before }: AmendmentItemProps) {
   const draft = useDraft(`translated amendment ${to} ${amendment.id}`);
   const typed = draft.text === "" ? null : (JSON.parse(draft.text) as Pick<Typed, "text" | "seen">);
   const file = useAction(TextsFileAmendmentTranslationDocument);
@@ -86,7 +89,8 @@ function AmendmentItem({ amendment, to, filed, before }: AmendmentItemProps) {
   const change = changeOf(amendment);
   const submit = async (event: FormEvent): Promise<void> => {
     event.preventDefault();
-    const input = { amendmentId: amendment.id, locale: to, text: withoutBlankLines(text), expectedText: seen };
+    const original = { amendmentId: amendment.id, wordingHash: amendment.wordingHash, expectedVersion: version };
+    const input = { ...original, locale: to, text: withoutBlankLines(text), expectedText: seen };
     if ((await file.run({ input }))?.kind === "done") draft.remove();
   };
   const paste = useFormattedPaste(text, (words) => write({ text: words, seen }));

@@ -1,3 +1,4 @@
+import { Link } from "wouter";
 import { ConclusionsPublishDocument, ConclusionsUndecidedDocument } from "../../../api/generated/conclusions.js";
 import type { Locale } from "../../../api/generated/types.js";
 import { list } from "../../../messages/formats.js";
@@ -36,7 +37,10 @@ export function PublishDialog({ conferenceId, version, count, missing, onAnswer,
     return open.length > 0 ? { symbol, languages } : [];
   });
   const run = async (): Promise<void> => {
-    const outcome = await publish.run({ input: { conferenceId, expectedVersion: version } });
+    const leftOutIds = undecided!.map(({ id }) => id);
+    const outcome = await publish.run({ input: { conferenceId, expectedVersion: version, leftOutIds } });
+    if (outcome?.kind === "refused" && outcome.reason === "TEXTS_LEFT_OUT")
+      return execute({ requestPolicy: "network-only" });
     if (outcome) onAnswer();
     if (outcome?.kind === "done") onClose();
   };
@@ -55,7 +59,9 @@ export function PublishDialog({ conferenceId, version, count, missing, onAnswer,
             disabled={publish.isBusy || !undecided}
             onClick={() => void run()}
           >
-            {t("conclusions.confirm")}
+            {undecided?.length
+              ? t("conclusions.confirmWithout", { count: undecided.length })
+              : t("conclusions.confirm")}
           </button>
         </>
       }
@@ -79,9 +85,11 @@ export function PublishDialog({ conferenceId, version, count, missing, onAnswer,
         <div className="notice is-warning">
           <p>{t("conclusions.undecided")}</p>
           <ul className="undecided" tabIndex={0} aria-label={t("conclusions.undecided")}>
-            {undecided.map(({ id, symbol, title, state }) => (
+            {undecided.map(({ id, symbol, title, state, roundTable }) => (
               <li key={id}>
-                <bdi>{title}</bdi>{" "}
+                <Link href={`/table/${roundTable.id}/text/${id}`} dir="auto">
+                  {title}
+                </Link>{" "}
                 <span className="small">
                   <bdi dir="ltr">{symbol}</bdi> ·{" "}
                   {state === "ADOPTED" ? t("conclusions.notForwarded") : enumLabel("textState", state)}

@@ -1,5 +1,4 @@
-import type { Locale } from "../../api/generated/types.js";
-
+type Locale = "AR" | "EN" | "ES" | "FR";
 type Latin = Exclude<Locale, "AR">;
 
 /** Frequent words. One that two languages share speaks for both, and so against the third. */
@@ -58,6 +57,19 @@ export function suggestLanguage(text: string, expected: Locale, present = ""): L
  * form, so sending never waits for it. Latin letters are never taken for Arabic.
  */
 export function detectLanguage(text: string, expected: Locale): Locale {
+  return likeliestLanguage(text, expected, 1.2);
+}
+
+/** Returns the language of a text if that is clearly not `expected`, and otherwise null. A few words say too little. */
+export function clearlyOtherLanguage(text: string, expected: Locale): Locale | null {
+  const likeliest = likeliestLanguage(text, expected, 4);
+  // A name or an abbreviation in Latin letters can be a whole Arabic title.
+  const isFew = expected === "AR" && (text.slice(0, 2_000).match(/\p{Script=Latin}+/gu)?.length ?? 0) < 3;
+  return likeliest === expected || isFew ? null : likeliest;
+}
+
+/** `headStart`: the points that `expected` has before the first word. A frequent word gives two. */
+function likeliestLanguage(text: string, expected: Locale, headStart: number): Locale {
   const sample = text.slice(0, 2_000).normalize().replace(NAMES, " ").replaceAll("’", "'");
   const words: string[] = sample.match(/\p{Script=Latin}[\p{Script=Latin}']*/gu) ?? [];
   const arabicCount = sample.match(/[\u0621-\u0652]+/g)?.length ?? 0;
@@ -75,7 +87,7 @@ export function detectLanguage(text: string, expected: Locale): Locale {
         const weight = index > 0 && !isShouted && word !== written ? 0.3 : 1;
         return sum + weight * SPELLINGS[language].filter((pattern) => pattern.test(word)).length;
       },
-      (language === expected ? 1.2 : 0) + (/[¿¡]/.test(sample) && language === "ES" ? 2 : 0),
+      (language === expected ? headStart : 0) + (/[¿¡]/.test(sample) && language === "ES" ? 2 : 0),
     );
   const scores = FREQUENT.map(([language, frequent]) => ({ language, score: scoreOf(language, frequent) }));
   return scores.reduce((best, one) => (one.score > best.score ? one : best)).language;

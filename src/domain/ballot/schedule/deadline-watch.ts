@@ -1,0 +1,97 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { Transactions } from "../../../event-log/transactions.js";
+import { queryPrepared } from "../../../platform/database/prepared-statements.js";
+import { CountdownStoppedEvent } from "../ballot.events.js";
+import { isPastClose, lockBallot } from "../lock-ballot.js";
+import { publishBallotEvent } from "../publish-ballot-event.js";
+import { SealingService } from "../secret/sealing.service.js";
+
+/** Milliseconds by which a check may be late. After a longer silence, this server or its database was down. */
+const SLACK = 5_000;
+
+/** Milliseconds in which a server that took votes at a deadline closes the ballot. */
+const GRACE = 3_000;
+
+interface DueBallot {
+  readonly id: string;
+  /** Milliseconds by the clock of the database. */
+  readonly closesAt: number;
+}
+
+/**
+ * Tells the deadlines that count from those that passed while nobody could vote. A server closes a ballot only if it could take
+ * votes at its deadline. What no server has closed a moment later loses its deadline, and the chair closes it.
+ */
+export class DeadlineWatch {
+  /** By the clock of the database: since when this server has checked without a gap, and when its next check is expected. */
+  private run: { readonly since: number; expectedAt: number } | null = null;
+  /** The due ballots in which this server could take no votes, because it lacked their key. */
+  private withoutKey = new Set<string>();
+
+  /** `interval`: the milliseconds between two checks. */
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly secrecy: Pick<SealingService, "missingKeys">,
+    private readonly interval: number,
+  ) {}
+
+  /** Drops what passed while this server was stopped. Call it before the first vote, which would be refused as too late. */
+  async start(): Promise<void> {
+    const { now, due } = await this.read();
+    if (due.length > 0) await sleep(Math.max(0, due.at(-1)!.closesAt + GRACE - now));
+    for (const { id } of due) await this.drop(id);
+    this.run = { since: now, expectedAt: now + GRACE + this.interval };
+  }
+
+  /** Calls `close` with the ids of the ballots whose deadline has passed and counts. */
+  async check<Result>(close: (ids: readonly string[]) => Promise<Result>): Promise<Result> {
+    const { now, due } = await this.read();
+    const startedAt = performance.now();
+    if (!this.run || now > this.run.expectedAt + SLACK) this.run = { since: now, expectedAt: now };
+    const { run } = this;
+    const { missingKeys } = this.secrecy;
+    this.withoutKey = new Set(due.flatMap(({ id }) => (missingKeys.includes(id) || this.withoutKey.has(id) ? id : [])));
+    const counts = ({ id, closesAt }: DueBallot): boolean => closesAt >= run.since && !this.withoutKey.has(id);
+    try {
+      for (const ballot of due) if (!counts(ballot) && now >= ballot.closesAt + GRACE) await this.drop(ballot.id);
+      return await close(due.filter(counts).map(({ id }) => id));
+    } finally {
+      run.expectedAt = now + (performance.now() - startedAt) + this.interval;
+    }
+  }
+
+  private async read(): Promise<{ now: number; due: DueBallot[] }> {
+    try {
+      const [row] = await this.transactions.read((tx) =>
+        queryPrepared<{ now: number; due: DueBallot[] | null }>(tx, "due_ballots", DUE, []),
+      );
+      return { now: row!.now, due: row!.due ?? [] };
+    } catch (error) {
+      this.run = null;
+      throw error;
+    }
+  }
+
+  /** A countdown gives way to the deadline that the ballot had before it, if that is still ahead. */
+  private drop(id: string): Promise<void> {
+    return this.transactions.run(null, async (tx) => {
+      const ballot = await lockBallot(tx, id);
+      if (!ballot || ballot.closedAt || !(await isPastClose(tx, ballot))) return;
+      await tx.query(
+        `UPDATE ballot SET state = 'OPEN', closes_at_before_countdown = NULL,
+           closes_at = CASE WHEN closes_at_before_countdown > clock_timestamp() THEN closes_at_before_countdown END
+         WHERE id = $1`,
+        [id],
+      );
+      publishBallotEvent(tx, CountdownStoppedEvent, ballot, { ballotId: id, isAfterOutage: true });
+    });
+  }
+}
+
+const DUE = `
+  SELECT (1000 * extract(epoch FROM statement_timestamp()))::float8 AS now, (
+    SELECT json_agg(due ORDER BY "closesAt") FROM (
+      SELECT id, 1000 * extract(epoch FROM closes_at) AS "closesAt" FROM ballot b
+      WHERE closed_at IS NULL AND closes_at <= statement_timestamp()
+        AND NOT EXISTS (SELECT FROM ballot_seal s WHERE s.ballot_id = b.id AND s.fault <> 'KEY_MISSING')
+      ORDER BY closes_at LIMIT 200) due) AS due`;
