@@ -297,7 +297,7 @@ describe("ballots and texts", () => {
       },
     });
     expect(await sponsor.mutate("reviseRecommendation", revise)).toMatchObject({ code: "STALE_VERSION" });
-    const ballotId = await openBallot({ ...roundTable, recommendationId: recommendation.id });
+    const ballotId = await openBallot({ ...roundTable, recommendationId: recommendation.id }, { expectedVersion: 2 });
     expect(await sponsor.mutate("reviseRecommendation", { ...revise, expectedVersion: 2 })).toMatchObject({
       reason: "TEXT_PUT_TO_VOTE",
     });

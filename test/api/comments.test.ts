@@ -276,8 +276,8 @@ describe("reactions to a comment", () => {
     const selection = "actor { id } ... on CommentEvent { comment { id } }";
     let seenByObserver: any[] = [];
     const change = async (): Promise<void> => {
-      await expectSuccess(kenya!.mutate("editComment", { commentId, body: "Changed." }));
-      await expectSuccess(zambia!.mutate("supportComment", { commentId, isSupported: true }));
+      const { comment } = await kenya!.mutate("editComment", { commentId, body: "Changed." }, "comment { editedAt }");
+      await expectSuccess(zambia!.mutate("supportComment", { commentId, isSupported: true, seenWordingAt: comment.editedAt }));
       for (const name of ["resolveComment", "resolveComment", "reopenComment"])
         await expectSuccess(kenya!.mutate(name, { commentId }));
     };

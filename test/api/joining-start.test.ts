@@ -180,7 +180,7 @@ it("one correction renames the conference, its round table and the item that is 
   await split(chair, agendaItemId);
   const titles = async (): Promise<string> =>
     JSON.stringify(await read(chair, "conference", conferenceId, "title roundTables { title agendaItems { title } }"));
-  await change(chair, "changeConference", { conferenceId, title: "Stolen cars", renamesNamesakes: true });
+  await change(chair, "changeConference", { conferenceId, title: "Stolen cars" });
   expect((await titles()).match(/Stolen \w+/g)).toEqual(Array(4).fill("Stolen cars"));
   await change(chair, "changeConference", { conferenceId, title: "Vehicles" });
   expect((await titles()).match(/Vehicles/g)).toHaveLength(1);

@@ -9,7 +9,7 @@ import { castSecretVote, optionsOf } from "../support/secret-ballots.js";
 import { useServer } from "../support/server.js";
 
 const EVENTS = `subscription ($id: ID!, $after: String, $everyVote: Boolean, $filterBy: RoundTableEventFilter) {
-  roundTableEvents(roundTableId: $id, after: $after, everyVote: $everyVote, filterBy: $filterBy, motionsAsBallots: true) {
+  roundTableEvents(roundTableId: $id, after: $after, everyVote: $everyVote, filterBy: $filterBy) {
     __typename ... on TurnoutEvent { turnout { voted } } ... on VoteEvent { tally { for } } } }`;
 const VOTERS = 12;
 

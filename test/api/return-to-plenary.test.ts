@@ -96,7 +96,7 @@ describe("a return", () => {
     const ballotId = await voteFor(chair, [heads.ZM, heads.KE], recommendationId);
     await declare(chair, ballotId);
     await change(chair, "proposeAnnulment", { ballotId, reason: "Kenya misheard." });
-    const forwarding = { recommendationId, unlessAnnulmentProposed: true };
+    const forwarding = { recommendationId };
     expect(await outcomeOf(chair, "forwardRecommendation", forwarding)).toBe("ANNULMENT_PROPOSED");
     await change(chair, "closeRoundTable", { roundTableId: africa.roundTableId });
     expect(await outcomeOf(chair, "returnToPlenary", { agendaItemId })).toBe("ANNULMENT_PROPOSED");

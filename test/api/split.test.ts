@@ -83,7 +83,7 @@ it("a quick meeting splits into the suggested regions, works there, returns, spl
     expect(regions.map(({ isMeeting }: any) => isMeeting)).toEqual([true, false, true, true, false]);
   });
 
-  await step("the plenary waits, and another split of the item changes only the time", async () => {
+  await step("the plenary waits, and only changeSplit changes the time", async () => {
     expect(await outcomeOf(chair, "resumeRoundTable", { roundTableId })).toBe("PLENARY_SPLIT");
     expect(await outcomeOf(chair, "splitByRegion", { agendaItemId: nextItemId })).toBe("PLENARY_SPLIT");
     expect(await outcomeOf(chair, "closeConference", { conferenceId })).toBe("ROUND_TABLES_OPEN");
@@ -91,7 +91,11 @@ it("a quick meeting splits into the suggested regions, works there, returns, spl
     await split(chair, agendaItemId, { question: "Another question?" });
     await bringBack(chair, nextItemId);
     expect(await plenary("resumesAt liveCursor")).toEqual(before);
-    await split(chair, agendaItemId, { question: "Another question?", minutes: 60 });
+    expect(await chair.mutate("splitByRegion", { agendaItemId, minutes: 60 })).toMatchObject({
+      reason: "PLENARY_SPLIT",
+      message: expect.stringContaining("changeSplit"),
+    });
+    await change(chair, "changeSplit", { agendaItemId, minutes: 60 });
     const { resumesAt } = await plenary("resumesAt");
     expect(resumesAt > before.resumesAt).toBe(true);
     expect(await read(zambia, "roundTable", africa.roundTableId, "splitEndsAt")).toEqual({ splitEndsAt: resumesAt });
@@ -242,7 +246,6 @@ it("a quick meeting splits into the suggested regions, works there, returns, spl
 
   await step("a used key neither splits again nor ends the next split", async () => {
     await split(chair, agendaItemId, settings);
-    await split(chair, agendaItemId, { minutes: 5, onlyIfSplit: true });
     expect(await stateOf(chair, meeting)).toBe("OPEN");
     expect(await chair.mutate("splitByRegion", { agendaItemId, hidesNames: false })).toMatchObject({
       reason: "IDEAS_POSTED",

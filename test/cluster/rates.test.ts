@@ -114,7 +114,7 @@ describe("the rates", () => {
     const topicId = await createTopic(chair, breakoutId, "Bordres");
     await createTopic(chair, breakoutId, "Training");
     const { rankingId } = await rankAndReport(chair, [head("gh")], breakoutId, [[topicId]]);
-    const report = () => chair.mutate("reportPriorities", { rankingId, replacesOutdated: true });
+    const report = () => chair.mutate("reportPriorities", { rankingId });
     await setCount("ideas", rateOf("ideas"));
     await expectSuccess(report());
     await expectSuccess(chair.mutate("renameIdeaTopic", { topicId, locale: "EN", title: "Borders" }));

@@ -30,7 +30,7 @@ it("a search in a conference with 10,000 comments is answered from the indexes, 
   const explain: any = {
     query: (sql: string, values: unknown[]) => server.sql(`EXPLAIN (ANALYZE, FORMAT JSON) ${sql}`, values),
   };
-  const scope = { roundTableIds: [id], memberOfIds: [id], conclusionIds: [], withTopics: true };
+  const scope = { roundTableIds: [id], memberOfIds: [id], conclusionIds: [] };
   for (const preparation of ["SELECT", "ANALYZE"]) {
     await server.sql(preparation);
     const [row]: any[] = await findMatches(explain, await termsOf(tx, readSearch("fingerprint")), scope, null);

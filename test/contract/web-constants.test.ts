@@ -20,7 +20,16 @@ import { packageRoot } from "../../src/platform/package-root.js";
 import { publishedSchema } from "../support/published-schema.js";
 
 /** The web app always takes one side of these, and another client can have good reason for the other. */
-const REAL_CHOICES = {};
+const REAL_CHOICES = {
+  "IssueAccessCodesInput.isForBadges": "A portal hands out codes that nobody prints.",
+  "RecordVoteIntentionInput.isReservation": "Without it, this is the intention of a delegation that has missed a vote.",
+  "ReferenceCorrectionInput.isKept": "Without it, the number is corrected.",
+  "ReturnToPlenaryInput.bringsIdeas": "Ideas that nobody has ranked can stay in their region.",
+  "ReviseRecommendationInput.merge": "A program may want to hear of a colleague's version instead.",
+  "StartRehearsalInput.agendaItemsPerRoundTable": "The size of a simulation.",
+  "StartRehearsalInput.delegationCount": "The size of a simulation.",
+  "SuspendRoundTableInput.endsSitting": "A break keeps the check-ins.",
+};
 
 /** These say which part of a list the client wants. */
 const PAGING = ["first", "last", "filterBy", "orderBy", "limit", "paragraphLimit"];
@@ -46,7 +55,7 @@ describe("what the web app always sends", () => {
     const sources = new Map([
       ["/a.ts", "subscribe(ADocument, { id })"],
       ["/b.ts", "import { input } from './input.js'; send(BDocument, { input })"],
-      ["/input.ts", "export const input = { endsSitting: true, resumesAt }"],
+      ["/input.ts", "export const input: SuspendRoundTableInput = { endsSitting: true, resumesAt }"],
       ["/c.ts", "send(CDocument, { input: { replace: true, isForBadges: true } })"],
       ["/d.ts", "send(CDocument, { input: { replace: false } })"],
     ]);
@@ -106,7 +115,7 @@ function findConstants(documents, sources) {
   });
 }
 
-/** Returns a function for the values that object literals give a key: in a file or, if it has none, in the files that it imports. */
+/** Returns a function for the values that object literals give a key: in a file, and in the files beside it that build inputs for it. */
 function valueFinder(sources) {
   const known = new Map();
   const propertiesOf = (path) => {
@@ -123,12 +132,13 @@ function valueFinder(sources) {
   const ownValues = (path, key) => propertiesOf(path).flatMap(([name, value]) => (name === key ? [value] : []));
   const importsOf = (path) =>
     [...sources.get(path).matchAll(/from ["'](\.\/[^"']+)\.js["']/g)].flatMap(([, name]) =>
-      [".ts", ".tsx"].map((ending) => join(dirname(path), name + ending)).filter((other) => sources.has(other)),
+      [".ts", ".tsx"].map((ending) => join(dirname(path), name + ending)).filter((other) => buildsInput(sources.get(other) ?? "")),
     );
-  return (path, key) =>
-    [ownValues(path, key), importsOf(path).flatMap((other) => ownValues(other, key))].find(
-      ({ length }) => length > 0,
-    ) ?? [OMITTED];
+  const buildsInput = (text) => /Input\b/.test(text) && !/\wDocument\b/.test(text);
+  return (path, key) => {
+    const values = [path, ...importsOf(path)].flatMap((file) => ownValues(file, key));
+    return values.length > 0 ? values : [OMITTED];
+  };
 }
 
 function literalOf(node) {

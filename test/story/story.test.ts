@@ -73,7 +73,9 @@ describe("from a first draft to a published conclusion", () => {
 
   /** Opens a ballot, casts these votes, closes the ballot and declares the decision. Returns the outcome. */
   const decide = async (chair: string, terms: object, votes: Record<string, string>): Promise<string> => {
-    const { ballot } = await mutate(chair, "openBallot", terms, "ballot { id }");
+    const { currentVersion } = await readText(chair, terms["recommendationId"], "currentVersion { number }");
+    const seen = { ...terms, expectedVersion: currentVersion.number };
+    const { ballot } = await mutate(chair, "openBallot", seen, "ballot { id }");
     decided.push(ballot.id);
     for (const [ref, choice] of Object.entries(votes)) await mutate(ref, "castVote", { ballotId: ballot.id, choice });
     await mutate(chair, "closeBallot", { ballotId: ballot.id });

@@ -41,7 +41,7 @@ export async function joiningAt(server: Target, secretariat: Client, conferenceI
         secretariat,
         "conference",
         conferenceId,
-        "joinRequests(onlyCountries: false) { id number name obstacle country { code } }",
+        "joinRequests { id number name obstacle country { code } }",
       )
     ).joinRequests;
   const ask = async (

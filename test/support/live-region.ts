@@ -22,7 +22,7 @@ export function region(facts: Record<string, any> = {}): any {
     state: facts.state ?? "OPEN",
     secretObstacle: facts.secretObstacle,
     splitEndsAt: facts.splitEndsAt ?? null,
-    quorum: { presentCount: present, requiredCount: 25, isMet: present >= 25 },
+    quorum: { presentCount: present, withoutVoteCount: facts.withoutVote ?? 0, requiredCount: 25, isMet: present >= 25 },
     appointments: facts.hasLead ? [{ role: "VICE_CHAIR" }] : [{ role: "RAPPORTEUR" }],
     conference: {
       ruleSet: { minimumSponsors: facts.minimumSponsors ?? 1, quorum: { at: quorumAt }, bodies: [body] },
@@ -58,11 +58,11 @@ export function text(id: string, { words = id, changes = [], languages = [], ...
   const paragraphs = [{ kind: "OPERATIVE", text: words }];
   return {
     id,
-    correctedTitle: id,
+    title: id,
     state: "PROPOSED",
     isChairsText: false,
     sponsors: [{}],
-    currentVersion: { number: 1, languages, correctedParagraphs: paragraphs, original: paragraphs },
+    currentVersion: { number: 1, languages, shiftedReferences: [], correctedParagraphs: paragraphs, original: paragraphs },
     waitingProposals: [],
     ballots: [],
     votingOrder: changes.map((amendment) => ({ amendment })),

@@ -6,9 +6,9 @@ describe("the correction of a closed straw poll", () => {
   it.each([
     ["Is the dedline fine", "Is the deadline fine?"],
     ["teh dead line", "teh deadline"],
-    ["Teh comittie", "The committee"],
+    ["Teh comittee in Nairobbi", "The committee in Nairobi"],
     ["Le delai", "Le délai"],
-    ["الى المهله", "إلى المهلة"],
+    ["الى المهلة", "إلى المهلة"],
   ])("may turn %s into %s", (before, after) => expect(isRespelling(before, after)).toBe(true));
 
   it.each([
@@ -17,6 +17,13 @@ describe("the correction of a closed straw poll", () => {
     ["Within 3 months?", "Within 6 months?"],
     ["Up to 1.5 million?", "Up to 15 million?"],
     ["Yes", "No"],
+    ["Gambia", "Zambia"],
+    ["Shall Iran host it?", "Shall Iraq host it?"],
+    ["Niger", "Nigeria"],
+    ["Slovakia", "Slovenia"],
+    ["غامبيا", "زامبيا"],
+    ["Shall we hire them?", "Shall we fire them?"],
+    ["The cost", "The coast"],
     ["Vote now?", "Vote not?"],
     ["Increase the fee?", "Decrease the fee?"],
     ["Is it possible?", "Is it impossible?"],

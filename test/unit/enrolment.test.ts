@@ -25,14 +25,14 @@ const zambia: DelegationRoster = {
 const kenya: DelegationRoster = { id: "ke", country: "KE", names: [], members: [], formerMembers: [] };
 
 const line = (country: string, name: string, place = "DELEGATE"): ListedRow => ({ country, name, function: place });
-/** Returns "ACTION" or "field: message" for each row, with the strict check of names. */
+/** Returns "ACTION" or "field: message" for each row. */
 const outcome = (...rows: ListedRow[]): string[] =>
-  planEnrolment(rows, [zambia, kenya], [], true).map(({ action, problem }) =>
+  planEnrolment(rows, [zambia, kenya]).map(({ action, problem }) =>
     problem ? `${problem.field}: ${problem.message}` : action,
   );
 const confirmed = (...cells: Parameters<typeof line>): ListedRow => ({ ...line(...cells), isNameConfirmed: true });
 /** Returns the action for each name, in a delegation with these members. */
-const lenient = (members: string[], ...names: string[]): string[] =>
+const actionsWith = (members: string[], ...names: string[]): string[] =>
   planEnrolment(
     names.map((name) => line("KE", name)),
     [{ ...kenya, members: members.map((name) => member(name, "DELEGATE")) }],
@@ -64,19 +64,18 @@ describe("a list of delegates", () => {
     ["Jean-Luc Koné", "Jean Luc Kone"],
     ["Ada Banda", "Banda, Ada"],
     ["BANDA Ada", "Ada Banda"],
-  ])("reports %j and %j as one person only in the strict check, unless the second is confirmed", (one, other) => {
+  ])("reports %j and %j as one person, unless the second is confirmed", (one, other) => {
     expect(outcome(line("KE", one), line("KE", other))).toEqual([
       "ADD",
       "name: The list has this person in line 1 already.",
     ]);
     expect(outcome(line("KE", one), confirmed("KE", other))).toEqual(["ADD", "ADD"]);
-    expect(lenient([], one, other)).toEqual(["ADD", "ADD"]);
-    expect(lenient([one], other, one)).toEqual(["ADD", "UNCHANGED"]);
-    expect(lenient([one, other], other, one)).toEqual(["UNCHANGED", "UNCHANGED"]);
+    expect(actionsWith([one], other, one)).toEqual(["PROBLEM", "UNCHANGED"]);
+    expect(actionsWith([one, other], other, one)).toEqual(["UNCHANGED", "UNCHANGED"]);
   });
 
   it("recognises a delegate with another apostrophe, but only once", () => {
-    expect(lenient(["Awa N'Diaye"], "Awa N’Diaye", "Awa N`Diaye")).toEqual(["UNCHANGED", "ADD"]);
+    expect(actionsWith(["Awa N'Diaye"], "Awa N’Diaye", "Awa N`Diaye")).toEqual(["UNCHANGED", "PROBLEM"]);
   });
 
   it("tells Vietnamese names apart by their accents, unless one has none", () => {
@@ -99,11 +98,10 @@ describe("a list of delegates", () => {
   });
 
   it.each(["#N/A", "#¡REF!", "-", "???", "0", "TBC", "(t.b.d.)", "n/a", "À confirmer", "غير محدد", "XXX", "Ji?í"])(
-    "reports %j only in the strict check, unless it is confirmed",
+    "reports %j, unless it is confirmed",
     (name) => {
       expect(outcome(line("KE", name))).toEqual([expect.stringMatching(/^name: /)]);
       expect(outcome(confirmed("KE", name))).toEqual(["ADD"]);
-      expect(lenient([], name)).toEqual(["ADD"]);
     },
   );
 

@@ -8,6 +8,7 @@ const attendance = (members: number, present: number) => ({
   present,
   accredited: members,
   accreditedPresent: present,
+  entitledPresent: present,
 });
 
 describe("the message about a quorum", () => {
@@ -31,15 +32,13 @@ describe("the message about a quorum", () => {
     );
   });
 
-  it("counts all members or only accredited ones, depending on the rules", () => {
-    const there = { members: 10, present: 6, accredited: 4, accreditedPresent: 3 };
-    expect(countQuorum(HALF, there)).toEqual({ basis: "MEMBERS", base: 10, present: 6, required: 6 });
-    expect(countQuorum({ ...HALF, basis: "ACCREDITED" }, there)).toEqual({
-      basis: "ACCREDITED",
-      base: 4,
-      present: 3,
-      required: 3,
-    });
+  it("takes its base from the rules, and counts as present only those who may vote", () => {
+    const there = { members: 10, present: 6, accredited: 4, accreditedPresent: 3, entitledPresent: 2 };
+    expect(countQuorum(HALF, there)).toEqual({ basis: "MEMBERS", base: 10, present: 2, required: 6, withoutVote: 4 });
+    expect(countQuorum({ ...HALF, basis: "ACCREDITED" }, there)).toMatchObject({ base: 4, present: 2, required: 3, withoutVote: 1 });
+    expect(quorumMessage(countQuorum(HALF, there))).toBe(
+      "Quorum: 2 of 10 present, 6 required. Present without the right to vote, and not counted: 4. Four more delegations must check in or get that right.",
+    );
   });
 
   it("names exactly the number of delegations that must leave or check in to change whether the quorum is met", async () => {

@@ -15,7 +15,7 @@ const consensus = (state: string, outcome?: string) => ({ mode: "CONSENSUS", sta
 const onChange = (state: string) => ({ mode: "RECORDED", state, amendment: {} });
 const [OPEN, OBJECTED, AGREED] = [
   consensus("OPEN"),
-  consensus("CLOSED", "NOT_ADOPTED"),
+  consensus("CLOSED", "NO_CONSENSUS"),
   consensus("DECLARED", "ADOPTED"),
 ];
 const WAITING = "UNDER_CONSIDERATION";

@@ -84,7 +84,7 @@ it("takes the results off the phones when a second split has brought priorities"
   expect([1, 50].map(shownAfterReportAt)).toEqual([["at 2", "at 3"], []]);
 });
 
-const objected = ballot(1, 2, { decision: { outcome: "NOT_ADOPTED" } });
+const objected = ballot(1, 2, { decision: { outcome: "NO_CONSENSUS" } });
 const text = (more: object = {}): any => ({
   state: "UNDER_CONSIDERATION",
   origins: [{}],
@@ -93,11 +93,11 @@ const text = (more: object = {}): any => ({
   waitingProposals: [],
   draftingGroups: [],
   sponsors: [],
-  currentVersion: { number: 1, languages: [] },
+  currentVersion: { number: 1, shiftedReferences: [], languages: [] },
   ...more,
 });
-const changed = text({ ballots: [objected], currentVersion: { number: 2, languages: [] } });
-const untranslated = text({ currentVersion: { number: 1, languages: [{ locale: "FR", conformity: "DRAFT" }] } });
+const changed = text({ ballots: [objected], currentVersion: { number: 2, shiftedReferences: [], languages: [] } });
+const untranslated = text({ currentVersion: { number: 1, shiftedReferences: [], languages: [{ locale: "FR", conformity: "DRAFT" }] } });
 
 /** Returns the next step, with the places of the texts that it concerns. */
 function stepFor(list: any[], intent: Record<string, number> = {}, hasLanguageGate = false): string | null {

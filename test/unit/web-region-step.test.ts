@@ -60,7 +60,7 @@ describe("the priorities of a region", () => {
 
 describe("the texts of a region", () => {
   const amended = (...changes: object[]) => ({ texts: [text("a"), text("b", { changes })] });
-  const objected = text("a", { ballots: [declared("CONSENSUS", "NOT_ADOPTED")] });
+  const objected = text("a", { ballots: [declared("CONSENSUS", "NO_CONSENSUS")] });
   const fresh = { ...change("x"), proposedAt: inSeconds(-59) };
   const afterChange = (outcome: string) => ({
     texts: [text("a", { ballots: [{ ...declared("RECORDED", outcome), amendment: { id: "x" } }] })],
@@ -173,7 +173,7 @@ describe("the texts of a region", () => {
 describe("a ballot of a region", () => {
   const among = (voted: number, eligible: number, present: number) => ({ turnout: { voted, eligible, present } });
   const consensus = { mode: "CONSENSUS" };
-  const objected = ballot("b", 0, 1, { ...consensus, state: "CLOSED", decision: { outcome: "NOT_ADOPTED" } });
+  const objected = ballot("b", 0, 1, { ...consensus, state: "CLOSED", decision: { outcome: "NO_CONSENSUS" } });
 
   it.each([
     [true, "when all have voted", ballot("b", 49, 1)],

@@ -7,6 +7,7 @@ import { afterText, ballot, change, NOW, ranking, region, text } from "../suppor
 
 describe("a card of the wall", () => {
   const currentVersion = {
+    shiftedReferences: [],
     languages: [],
     correctedParagraphs: [
       { paragraphId: "a", kind: "PREAMBULAR", text: "Noting" },

@@ -29,7 +29,7 @@ import {
   waitingRequestsOf,
 } from "./joining.loaders.js";
 import { maySeeJoiningCode } from "./joining.policy.js";
-import { isTranslator, longCodeOf, NO_COUNTRY } from "./joining.rules.js";
+import { isTranslator, longCodeOf } from "./joining.rules.js";
 import { JoiningInvitation, JoiningObject, OwnJoinRequest, StartedMeeting } from "./joining.types.js";
 import type { StarterService } from "./starter.service.js";
 
@@ -62,16 +62,10 @@ export class ConferenceJoiningResolver {
   })
   async joinRequests(
     @Root() { id }: Conference,
-    @Arg("onlyCountries", () => Boolean, {
-      defaultValue: true,
-      description: "False also lists translators and organisations.",
-    })
-    onlyCountries: boolean,
     @Ctx() context: Context,
   ): Promise<JoinRequest[] | null> {
     if (!mayManage(await participationIn(context, id))) return null;
-    const requests = await context.load(waitingRequestsOf, id);
-    return onlyCountries ? requests.filter(({ countryCode }) => countryCode !== NO_COUNTRY) : requests;
+    return context.load(waitingRequestsOf, id);
   }
 }
 

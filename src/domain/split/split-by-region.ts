@@ -21,7 +21,10 @@ export async function splitByRegion(change: StructureChange, input: SplitByRegio
   const resumesAt = await timeAfter(tx, input.minutes);
   const plan = input.plan ? requirePlan(input.plan) : null;
   const payload = { isSplit: true, plenaryItemId: item.id };
-  if (plenary.splitItemId === item.id) return item;
+  if (plenary.splitItemId === item.id) {
+    const message = "The regions are meeting on this item already. Change their time with changeSplit.";
+    return resumesAt ? refuseState("PLENARY_SPLIT", plenary, message) : item;
+  }
   if (input.question != null) requireText("question", input.question, MAX_TITLE_LENGTH);
   requireNotSplit(plenary);
   requireOpen(plenary);

@@ -44,7 +44,7 @@ const MAX_TOKENS = 900;
 
 /** Returns selections of a round table that together have every live field, also those that are added later. */
 export function everyLiveField(agendaItemId: string): string[] {
-  const values: Record<string, string> = { locale: "FR", withMotions: "true", parentId: `"${agendaItemId}"` };
+  const values: Record<string, string> = { locale: "FR", parentId: `"${agendaItemId}"` };
   const select = (type: GraphQLObjectType, fields: readonly Field[]): string[] =>
     pack(
       fields.flatMap((field) => {

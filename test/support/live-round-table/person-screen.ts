@@ -70,7 +70,7 @@ export class PersonScreen {
   }
 
   private async votesAt(id: string): Promise<object[]> {
-    const fields = "ballots(last: 50, withMotions: true) { nodes { id state openedAt myVote { choice } } }";
+    const fields = "ballots(last: 50) { nodes { id state openedAt myVote { choice } } }";
     const { nodes } = (await read(this.client, "roundTable", id, fields)).ballots;
     return nodes
       .filter(({ state, myVote }: any) => myVote && ["OPEN", "LOCKING", "CLOSED"].includes(state))

@@ -43,7 +43,7 @@ export class LiveScreen {
   async expectCurrent(step: string): Promise<string[]> {
     const paths = (await Promise.all(this.followed.map((followed) => this.compare(followed, step)))).flat();
     const events = await this.server.sql(
-      `SELECT topic_id, seq::int, e.kind FROM live_event e JOIN round_table t ON t.conference_id = e.scope_id
+      `SELECT topic_id, seq::int, e.kind, e.body AS payload FROM live_event e JOIN round_table t ON t.conference_id = e.scope_id
        WHERE t.id = $1 AND seq > coalesce(($2::jsonb ->> topic_id::text)::int, 0)
          AND (topic_id IN (t.id, t.conference_id) OR e.kind = 'POLLS_CHANGED') ORDER BY seq`,
       [this.id, this.heads],

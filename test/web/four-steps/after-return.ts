@@ -67,7 +67,7 @@ export class AfterReturn {
       const row = this.phone.getByRole("region", named(objected));
       await row.getByRole("button", { name: t("endorse.takeOut") }).click();
       await row.getByRole("button", { name: t("endorse.takeOutNow") }).click();
-      await expectText(this.hall.locator(".standing"), t("decision.NO_CONSENSUS"));
+      await expectText(this.hall.locator(".standing"), t("outcome.NO_CONSENSUS"));
     }
     await this.inspect("the list");
     const adopt = t("endorse.adopt", { count: objected ? count - 1 : count });

@@ -23,8 +23,10 @@ interface DueBallot {
  * votes at its deadline. What no server has closed a moment later loses its deadline, and the chair closes it.
  */
 export class DeadlineWatch {
-  /** By the clock of the database: since when this server has checked without a gap, and when its next check is expected. */
-  private run: { readonly since: number; expectedAt: number } | null = null;
+  /** Since when this server has checked without a gap, by the clock of the database; null after a failure. */
+  private since: number | null = null;
+  /** By the wall clock, because `performance.now()` stands still while a laptop sleeps. */
+  private checkedAt = 0;
   /** The due ballots in which this server could take no votes, because it lacked their key. */
   private withoutKey = new Set<string>();
 
@@ -40,23 +42,22 @@ export class DeadlineWatch {
     const { now, due } = await this.read();
     if (due.length > 0) await sleep(Math.max(0, due.at(-1)!.closesAt + GRACE - now));
     for (const { id } of due) await this.drop(id);
-    this.run = { since: now, expectedAt: now + GRACE + this.interval };
+    [this.since, this.checkedAt] = [now, Date.now()];
   }
 
   /** Calls `close` with the ids of the ballots whose deadline has passed and counts. */
   async check<Result>(close: (ids: readonly string[]) => Promise<Result>): Promise<Result> {
     const { now, due } = await this.read();
-    const startedAt = performance.now();
-    if (!this.run || now > this.run.expectedAt + SLACK) this.run = { since: now, expectedAt: now };
-    const { run } = this;
+    const hasGap = Date.now() > this.checkedAt + this.interval + SLACK;
+    const since = (this.since = hasGap ? now : (this.since ?? now));
     const { missingKeys } = this.secrecy;
     this.withoutKey = new Set(due.flatMap(({ id }) => (missingKeys.includes(id) || this.withoutKey.has(id) ? id : [])));
-    const counts = ({ id, closesAt }: DueBallot): boolean => closesAt >= run.since && !this.withoutKey.has(id);
+    const counts = ({ id, closesAt }: DueBallot): boolean => closesAt >= since && !this.withoutKey.has(id);
     try {
       for (const ballot of due) if (!counts(ballot) && now >= ballot.closesAt + GRACE) await this.drop(ballot.id);
       return await close(due.filter(counts).map(({ id }) => id));
     } finally {
-      run.expectedAt = now + (performance.now() - startedAt) + this.interval;
+      this.checkedAt = Date.now();
     }
   }
 
@@ -67,7 +68,7 @@ export class DeadlineWatch {
       );
       return { now: row!.now, due: row!.due ?? [] };
     } catch (error) {
-      this.run = null;
+      this.since = null;
       throw error;
     }
   }

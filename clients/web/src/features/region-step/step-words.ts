@@ -85,7 +85,7 @@ export const subjectOf = (ballot: RunningBallot): string =>
 /** Returns how far a ballot is. */
 export function progressOf(ballot: RunningBallot): string {
   const { mode, turnout } = ballot;
-  if (isObjected(ballot)) return t("decision.NO_CONSENSUS");
+  if (isObjected(ballot)) return t("outcome.NO_CONSENSUS");
   if (!turnout) return t("glance.result");
   if (mode === "CONSENSUS") return t("consensus.objections", { count: 0 });
   const { voted, eligible } = turnout;

@@ -222,4 +222,4 @@ function Result({ card: { text, decision, quote }, isSplit }: Of<"result"> & { r
 }
 
 const consensusWords = (outcome: string): string =>
-  t(outcome === "ADOPTED" ? "ending.consensus" : "decision.NO_CONSENSUS");
+  t(outcome === "ADOPTED" ? "ending.consensus" : "outcome.NO_CONSENSUS");

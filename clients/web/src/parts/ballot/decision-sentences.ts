@@ -6,11 +6,10 @@ import { majorityLabel } from "./majority-label.js";
 type Motion = { readonly kind: MotionKind } | null;
 
 /**
- * Returns the outcome for `enumLabel()`. A failed consensus rejects nothing, because a vote can follow. A motion has words of
- * its own, because "Adopted" would seem to be about the text.
+ * Returns the outcome for `enumLabel()`. A motion has words of its own,
+ * because "Adopted" would seem to be about the text.
  */
 export function outcomeOf({ outcome }: DecisionFieldsFragment, motion: Motion): [kind: string, value: string] {
-  if (outcome === "NO_CONSENSUS") return ["decision", "NO_CONSENSUS"];
   if (!motion || !outcome.endsWith("ADOPTED")) return ["outcome", outcome];
   const [yes, no] = motion.kind === "NO_ACTION" ? ["CARRIED", "DEFEATED"] : ["RETAINED", "NOT_RETAINED"];
   return ["motionResult", outcome === "ADOPTED" ? yes : no];

@@ -29,7 +29,7 @@ export function Standing({ ballot, seats }: StandingProps) {
   if (objectorIds.length > 0)
     return (
       <p className="standing" data-outcome="NO_CONSENSUS">
-        <Icon name="warning" /> <b>{t("decision.NO_CONSENSUS")}.</b>{" "}
+        <Icon name="warning" /> <b>{t("outcome.NO_CONSENSUS")}.</b>{" "}
         {t("endorse.objectedBy", { names: list(objectorIds.map((id) => names.get(id) ?? "…")) })}
       </p>
     );
