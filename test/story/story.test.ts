@@ -73,7 +73,7 @@ describe("from a first draft to a published conclusion", () => {
 
   /** Opens a ballot, casts these votes, closes the ballot and declares the decision. Returns the outcome. */
   const decide = async (chair: string, terms: object, votes: Record<string, string>): Promise<string> => {
-    const { currentVersion } = await readText(chair, terms["recommendationId"], "currentVersion { number }");
+    const { currentVersion } = await versionOf(terms["recommendationId"]);
     const seen = { ...terms, expectedVersion: currentVersion.number };
     const { ballot } = await mutate(chair, "openBallot", seen, "ballot { id }");
     decided.push(ballot.id);

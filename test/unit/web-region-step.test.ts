@@ -119,11 +119,13 @@ describe("the texts of a region", () => {
     ["follow a change that has failed", afterChange("NOT_ADOPTED"), "voteOnTexts, waiting: changeRejected ready"],
     ["come after an opposed change", amended(change("x", ["peru"])), "voteOnChange, waiting: opposed"],
     ["come after a change that cannot be agreed", amended(change("x", [], false)), "voteOnChange, waiting: contested"],
+    ["wait for a change in another language", { texts: [text("a", inFrench)] }, "nothing, waiting: needsWording"],
     [
-      "would drop a change in another language",
-      { texts: [text("a", inFrench)] },
-      "voteOnTexts, waiting, only here: needsWording",
+      "wait for their references",
+      { texts: [text("a", { currentVersion: { number: 2, languages: [], shiftedReferences: [{}] } })] },
+      "nothing, waiting: references",
     ],
+    ["wait for enough who may vote", { present: 20, withoutVote: 9, texts: [text("a")] }, "nothing, waiting: quorum withoutVote"],
     ["go to a vote after an objection", { hasLead: true, texts: [objected] }, "voteOnTexts, waiting: undecided ready"],
     [
       "are not put again and again where only consensus is allowed",

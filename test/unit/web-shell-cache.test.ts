@@ -7,6 +7,7 @@ const QUORUM = {
   __typename: "QuorumState",
   baseCount: 20,
   requiredCount: 11,
+  withoutVoteCount: 0,
   margin: 1,
   isMet: true,
 };
