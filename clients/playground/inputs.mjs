@@ -81,6 +81,7 @@ export const INPUTS = {
   assignTranslator: { participationId: "<participationId>" },
   callAttendance: { entries: [{ delegationId: "<delegationId>", isPresent: true, note: "In the second row today." }] },
   callChair: { reason: "HELP" },
+  callNextDelegation: { lastCall: 0 },
   cancelBallot: { reason: "The wrong text was on the screen." },
   cancelRoundTable: { reason: "The region meets with the plenary." },
   castSecretVote: { idempotencyKey: "<a new UUID>" },

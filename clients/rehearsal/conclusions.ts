@@ -7,6 +7,10 @@ interface RecommendationsResult {
   } | null;
 }
 
+interface UndecidedResult {
+  readonly conference: { readonly undecidedRecommendations: readonly { id: string }[] };
+}
+
 /** The secretariat puts the texts that the plenary adopted into order and publishes them as the conclusions. */
 export async function publishConclusions(
   { simulation, id: roundTableId }: RoundTable,
@@ -29,6 +33,9 @@ export async function publishConclusions(
   const input = { conferenceId, expectedVersion, recommendationIds, preamble };
   if (!(await simulation.mutate(secretariat, "ArrangeConclusions", input))) return;
   await simulation.pace.pause(60);
-  if (await simulation.mutate(secretariat, "PublishConclusions", { conferenceId }))
+  const open = await simulation.query<UndecidedResult>(secretariat, "UndecidedTexts", { conferenceId });
+  const leftOutIds = open?.conference.undecidedRecommendations.map(({ id }) => id);
+  const publication = { conferenceId, expectedVersion: expectedVersion + 1, leftOutIds };
+  if (await simulation.mutate(secretariat, "PublishConclusions", publication))
     simulation.report("", `the conclusions are published: ${recommendationIds.length} texts`);
 }

@@ -88,7 +88,8 @@ export class DraftingRoom {
       await Promise.all(
         stances.map(async ([who, stance], index) => {
           await simulation.pace.pause(2 + (10 * index) / stances.length);
-          await simulation.mutate(simulation.head(who), "TakePosition", { amendmentId: amendment.id, stance });
+          const input = { amendmentId: amendment.id, wordingHash: amendment.wordingHash, stance };
+          await simulation.mutate(simulation.head(who), "TakePosition", input);
         }),
       );
     }

@@ -87,7 +87,7 @@ async function agreeUnopposed(
     const { id: amendmentId, wordingHash, symbol } = next;
     tried.add(amendmentId);
     await simulation.pace.pause(5);
-    const input = { amendmentId, wordingHash, idempotencyKey: chair.idempotencyKey() };
+    const input = { amendmentId, wordingHash, expectedVersion: text!.version, idempotencyKey: chair.idempotencyKey() };
     if (await simulation.mutate(chair, "AgreeAmendment", input)) simulation.report(code, `amendment ${symbol}: agreed`);
   }
 }

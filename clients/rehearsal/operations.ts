@@ -48,6 +48,12 @@ subscription DraftingSteps($roundTableId: ID!, $after: String) {
     __typename ... on ParagraphFocusedEvent { paragraphId } ... on BallotOpenedEvent { ballot { id mode amendment { id } } }
   }
 }
+query VersionOfText($recommendationId: ID!) {
+  recommendation(id: $recommendationId) { currentVersion { number } }
+}
+query UndecidedTexts($conferenceId: ID!) {
+  conference(id: $conferenceId) { undecidedRecommendations { id } }
+}
 query RecommendationsOfRoundTable($roundTableId: ID!) {
   roundTable(id: $roundTableId) { agendaItems { id recommendations { id symbol state proposedBy { country { code } } } } }
 }

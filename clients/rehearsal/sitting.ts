@@ -13,6 +13,7 @@ import type {
 import type { RoundTable } from "./round-table.js";
 import { fileTranslations, playAmendments, proposeText, type TextReference } from "./recommendations.js";
 import { describeDecision, playBallot } from "./votes.js";
+import { readVersion } from "./text-on-screen.js";
 
 /** While there is no quorum, the chair tries to open the sitting this many times, with a pause of `RETRY_SECONDS`. */
 const OPENING_ATTEMPTS = 10;
@@ -169,7 +170,8 @@ async function mergeTexts(
   for (const { id } of forwarded) isComplete = (await fileTranslations(simulation, id)) && isComplete;
   if (!isComplete) return forwarded;
   const recommendationIds = forwarded.map(({ id }) => id);
-  const input = { agendaItemId, recommendationIds, title: agendaTitle(item.subject), locale: "EN" };
+  const expectedVersions = await Promise.all(recommendationIds.map((id) => readVersion(simulation, chair, id)));
+  const input = { agendaItemId, recommendationIds, expectedVersions, title: agendaTitle(item.subject), locale: "EN" };
   const result = await simulation.mutate<{ recommendation: TextReference }>(chair, "MergeRecommendations", {
     ...input,
     idempotencyKey: chair.idempotencyKey(),

@@ -46,6 +46,16 @@ export async function readTextOnScreen(
   return { version: currentVersion.number, paragraphs };
 }
 
+/** Returns the number of the current version, which a step that rests on the words names as `expectedVersion`. */
+export async function readVersion(
+  simulation: Simulation,
+  reader: Person,
+  recommendationId: string,
+): Promise<number | undefined> {
+  const result = await simulation.query<{ recommendation: Text | null }>(reader, "VersionOfText", { recommendationId });
+  return result?.recommendation?.currentVersion.number;
+}
+
 function amendmentIdsIn({ pieces, alternatives, proposedBy, deletedBy, movedBy }: Row): string[] {
   const options = [...pieces.flatMap((piece) => piece.options), ...alternatives];
   return [...options.flatMap(({ amendments }) => amendments), ...proposedBy, ...deletedBy, ...movedBy].map(

@@ -3,6 +3,7 @@ import type { Person } from "./person.js";
 import type { BallotScript, Choice, VoteScript } from "./script-types.js";
 import type { RoundTable } from "./round-table.js";
 import type { Simulation } from "./simulation.js";
+import { readVersion } from "./text-on-screen.js";
 
 /** What the ballot decides: a recommendation or one of its amendments. */
 export interface BallotSubject {
@@ -49,8 +50,9 @@ export async function playBallot(
   const { mode, tallyVisibility } = vote;
   const visibility = mode === "RECORDED" || mode === "ROLL_CALL" ? { tallyVisibility } : {};
   const document = question.amendmentId ? "PutAmendmentToVote" : OPERATION_BY_MODE[mode];
-  const input = { ...question, mode, ...visibility, idempotencyKey: chair.idempotencyKey() };
   await roundTable.room.waitForChair();
+  const expectedVersion = await readVersion(simulation, chair, question.recommendationId);
+  const input = { ...question, expectedVersion, mode, ...visibility, idempotencyKey: chair.idempotencyKey() };
   const opened = await simulation.mutate<OpenedBallot>(chair, document, input);
   if (!opened) return reportSkipped(roundTable, vote);
   simulation.statistics.ballots += 1;
@@ -127,8 +129,8 @@ export async function castSealed(
 async function callDelegations(roundTable: RoundTable, ballotId: string, { ballots }: BallotScript): Promise<void> {
   const { simulation, chair } = roundTable;
   const votes = new Map(ballots.map((one) => [one.who, one]));
-  for (;;) {
-    const called = await simulation.mutate<CalledDelegation>(chair, "CallNextDelegation", { ballotId });
+  for (let lastCall = 0; ; lastCall += 1) {
+    const called = await simulation.mutate<CalledDelegation>(chair, "CallNextDelegation", { ballotId, lastCall });
     const country = called?.ballot.calledDelegations.at(-1)?.delegation.country?.code.toLowerCase();
     if (!country) return;
     await simulation.pace.pause(3);

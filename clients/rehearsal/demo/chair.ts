@@ -1,5 +1,5 @@
 import { action, type Action, type Scene } from "./scene.js";
-import { type Ballot, type Breakout, isOpen, isUndecided, type Item, type Text } from "./state.js";
+import { asRead, type Ballot, type Breakout, isOpen, isUndecided, type Item, type Text } from "./state.js";
 
 /** A step of the simulated chair. Times are in seconds. */
 export interface Step extends Action {
@@ -29,7 +29,7 @@ export function* wallSteps(scene: Scene): Steps {
   if (item.breakout?.isOpen) yield* rankingSteps(scene, item.breakout);
   for (const text of item.recommendations.filter(isUndecided)) {
     yield* amendmentSteps(scene, text);
-    const vote = step(scene, "OpenBallot", { recommendationId: text.id, ...LIVE_VOTE }, scene.visitorId ? 12 : 4);
+    const vote = step(scene, "OpenBallot", { ...asRead(text), ...LIVE_VOTE }, scene.visitorId ? 12 : 4);
     yield again(vote, text);
   }
 }
@@ -46,10 +46,9 @@ export function* sittingSteps(scene: Scene): Steps {
 
 /** One press closes all ballots, and announces their results. */
 function* ballotSteps(scene: Scene, ballots: readonly Ballot[]): Steps {
-  for (const { id: ballotId, mode, state, calledDelegations } of ballots) {
-    const call = step(scene, "CallNextDelegation", { ballotId }, 0);
-    if (mode === "ROLL_CALL" && state === "OPEN") yield { ...call, key: `${call.key} ${calledDelegations.length}` };
-  }
+  for (const { id: ballotId, mode, state, calledDelegations } of ballots)
+    if (mode === "ROLL_CALL" && state === "OPEN")
+      yield step(scene, "CallNextDelegation", { ballotId, lastCall: calledDelegations.length }, 0);
   const running = ballots.filter(({ state }) => state !== "CLOSED");
   const votes = running.filter(({ mode }) => mode !== "CONSENSUS");
   const isAwaited = votes
@@ -85,13 +84,14 @@ function* rankingSteps(scene: Scene, { id: breakoutId, ranking, plannedStep, tim
 
 /** An amendment with support and without opposition is agreed. The room votes on any other. */
 export function* amendmentSteps(scene: Scene, text: Text): Steps {
-  const { id: recommendationId, amendments, votingOrder } = text;
+  const { amendments, votingOrder } = text;
+  const { recommendationId, expectedVersion } = asRead(text);
   const inOrder = votingOrder.flatMap(({ amendment }) => amendments.filter(({ id }) => id === amendment.id));
   const wait = scene.visitorId ? 10 : 6;
   for (const { id: amendmentId, wordingHash, canBeAgreed, supporterIds } of inOrder.filter(isOpen)) {
-    if (canBeAgreed && supporterIds.length > 1)
-      yield { ...step(scene, "AgreeAmendment", { amendmentId, wordingHash }, wait), rest: 4 };
-    yield again(step(scene, "PutAmendmentToVote", { recommendationId, amendmentId, ...LIVE_VOTE }, wait), text);
+    const seen = { amendmentId, wordingHash, expectedVersion };
+    if (canBeAgreed && supporterIds.length > 1) yield { ...step(scene, "AgreeAmendment", seen, wait), rest: 4 };
+    yield again(step(scene, "PutAmendmentToVote", { recommendationId, ...seen, ...LIVE_VOTE }, wait), text);
   }
 }
 

@@ -2,6 +2,7 @@ import { textIn } from "../phrases.js";
 import { type Activity, action, type Action, inTurn, type Member, otherLanguages, type Scene } from "./scene.js";
 import { type Demand, type PartText, REPLY, says, textTitled, withWords, wordingOf } from "./script.js";
 import {
+  asRead,
   type Amendment,
   isObjected,
   isOpen,
@@ -83,13 +84,14 @@ function proposeText(scene: Scene, { id: agendaItemId, breakout, recommendations
   return [{ key: `text ${agendaItemId}`, run }];
 }
 
-function sponsor(scene: Scene, { id: recommendationId, sponsors, ballots }: Text): Action[] {
+function sponsor(scene: Scene, text: Text): Action[] {
+  const { sponsors, ballots } = text;
   if (ballots.length > 0) return [];
   const sponsorIds = new Set(sponsors.map(({ delegation }) => delegation.id));
   return scene.cast
     .slice(-SPONSOR_COUNT)
     .filter(({ delegationId }) => !sponsorIds.has(delegationId))
-    .map(({ head }) => action(scene, head, "SponsorRecommendation", { recommendationId }));
+    .map(({ head }) => action(scene, head, "SponsorRecommendation", asRead(text)));
 }
 
 /** A change comes before the region's vote, or after the objection in the plenary. */

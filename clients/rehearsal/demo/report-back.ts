@@ -2,7 +2,7 @@ import { textIn } from "../phrases.js";
 import { again, amendmentSteps, LIVE_VOTE, PATIENCE, sittingSteps, step, type Steps, together } from "./chair.js";
 import type { Scene } from "./scene.js";
 import { says, textTitled } from "./script.js";
-import { isObjected, isOpen, isUndecided, type Item, operativeOf, type Text } from "./state.js";
+import { asRead, isObjected, isOpen, isUndecided, type Item, operativeOf, type Text } from "./state.js";
 
 /** In seconds: how long the room reads the cards, the table, and a text on the screens. */
 const READING_TIME = 14;
@@ -53,6 +53,7 @@ function* twinSteps(scene: Scene, item: Item, texts: readonly Text[]): Steps {
   const input = {
     agendaItemId: item.id,
     recommendationIds: [first.id, second.id],
+    expectedVersions: [first.currentVersion.number, second.currentVersion.number],
     locale,
     title: textIn(textTitled(scene.parts, first.title)!.title, locale),
     paragraphIds: ["PREAMBULAR", "OPERATIVE"]
@@ -82,7 +83,7 @@ function* showingSteps(scene: Scene, item: Item, text: Text, paragraphId = opera
 function* endorsingSteps(scene: Scene, texts: readonly Text[]): Steps {
   const { roundTableId, focus } = scene;
   const opening = (text: Text, terms: object, after: number) =>
-    again(step(scene, "OpenBallot", { recommendationId: text.id, ...terms }, after), text);
+    again(step(scene, "OpenBallot", { ...asRead(text), ...terms }, after), text);
   const ready = texts.filter((text) => !isObjected(text)).map((text) => opening(text, { mode: "CONSENSUS" }, 0));
   const ending = focus ? [step(scene, "EndFocus", { roundTableId }, 0)] : [];
   if (ready.length > 0) yield { key: together(ready).key, run: together([...ending, ...ready]).run, after: 2 };

@@ -129,3 +129,9 @@ export const isObjected = ({ ballots, currentVersion }: Text): boolean =>
 /** Returns the id of the first operative paragraph. */
 export const operativeOf = ({ currentVersion }: Text): string | undefined =>
   currentVersion.paragraphs.find(({ kind }) => kind === "OPERATIVE")?.paragraphId;
+
+/** Names a text with the version on the screen, for a step that rests on its words. */
+export const asRead = ({ id, currentVersion }: Text): { recommendationId: string; expectedVersion: number } => ({
+  recommendationId: id,
+  expectedVersion: currentVersion.number,
+});

@@ -98,8 +98,13 @@ async function reachConsensus(debate: DebateContext, { id: recommendationId }: R
 /** Forwards the adopted text to the plenary, which gets a copy that is linked to the original. */
 async function forward({ facilitator, feed, delegates, step }: DebateContext, text: Recommendation): Promise<string> {
   step("Forwarding to the plenary");
+  const found = await facilitator.data<{ recommendation: { forwardingTargets: readonly { agendaItemId: string }[] } }>(
+    "ForwardingTargets",
+    { recommendationId: text.id },
+  );
+  const input = { recommendationId: text.id, agendaItemId: found.recommendation.forwardingTargets[0]?.agendaItemId };
   await feed.waitForEventOf("RecommendationForwardedEvent", async () =>
-    requireSuccess(await facilitator.mutate("ForwardRecommendation", { recommendationId: text.id }), "Forwarding"),
+    requireSuccess(await facilitator.mutate("ForwardRecommendation", input), "Forwarding"),
   );
   const { country, person } = delegates[1]!;
   const { recommendation } = await person.data<{
