@@ -93,7 +93,7 @@ export const DOMAIN_ERRORS: Readonly<Record<string, string>> = {
   NotPresent: "Call `checkIn`, then try again with a new `idempotencyKey`.",
   PointOfOrderPending: "Call `ruleOnPointOfOrder` first.",
   QuorumNotMet:
-    "Wait until `requiredCount` delegations are present. With `isQuorumOfFirstRound`, annulling the earlier rounds lets the present rules apply.",
+    "Wait until `requiredCount` delegations that may vote are present, or accept pending credentials. With `isQuorumOfFirstRound`, annulling the earlier rounds lets the present rules apply.",
   RefreshTokenRejected:
     "Sign in again with the access code, or ask the secretariat if `endReason` says that it has ended.",
   RehearsalUnavailable: "Use a demo server.",
@@ -103,7 +103,7 @@ export const DOMAIN_ERRORS: Readonly<Record<string, string>> = {
   SittingsClash: "Move one of them, or send `acceptClashes` for those with `canBeAccepted`.",
   SpeakersListClosed: "Ask the chair to open it.",
   StaleVersion:
-    "Another person has changed the text or called the next delegation. Base your change on `currentVersion`.",
+    "Somebody has changed [what you read](../api/procedures.md#what-the-sender-saw). Read it again, and send the field that the message names.",
   TooFewSponsors: "Ask other delegations to join with `sponsorRecommendation`.",
   TooManyAttempts: "Wait `retryAfterSeconds`, or use a correct code.",
   VotesNotTaken: "Call `objectToConsensus` to object, or do nothing.",

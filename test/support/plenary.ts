@@ -37,12 +37,18 @@ export async function forward(
 ): Promise<string> {
   const result = await roundTable.chair.mutate(
     "forwardRecommendation",
-    { recommendationId },
+    await toFirstItem(roundTable.chair, recommendationId),
     "recommendation { state }",
   );
   if (result.recommendation?.state !== "FORWARDED") throw new Error(JSON.stringify(result));
   const copies = await plenaryTexts(plenary);
   return copies.at(-1)!.id;
+}
+
+/** Returns the input that forwards a text to the first open item of the plenary. */
+export async function toFirstItem(client: Client, recommendationId: string) {
+  const { data } = await client.run("ForwardingTargets", { recommendationId });
+  return { recommendationId, agendaItemId: data.recommendation?.forwardingTargets?.[0]?.agendaItemId };
 }
 
 /** Returns the texts of the plenary in the order of their symbols. */

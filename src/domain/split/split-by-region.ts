@@ -1,5 +1,6 @@
 import { requireText } from "../../platform/graphql/input.js";
 import { MAX_TITLE_LENGTH } from "../breakout/titles.js";
+import { refuseState } from "../refusals.js";
 import { requireOpen } from "../round-table/access.js";
 import type { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { takeUpItem } from "../round-table/agenda-items/agenda.service.js";

@@ -51,7 +51,7 @@ export class SplitMutations {
 
   @mutation(
     SplitByRegion,
-    `Suspends the open plenary and lets each region meet on one of its items. It creates the regions and round tables that are missing, gives the plenary's observers a seat in their region unless it has items of its own, checks people in there, copies the item and asks for ideas. It is refused while one of these round tables has an undeclared ballot. For the item that is split already, it changes only \`minutes\`; see changeSplit. ${FOR_SECRETARIAT}`,
+    `Suspends the open plenary and lets each region meet on one of its items. It creates the regions and round tables that are missing, gives the plenary's observers a seat in their region unless it has items of its own, checks people in there, copies the item and asks for ideas. It is refused while one of these round tables has an undeclared ballot. For the item that is split already, it changes nothing, and refuses \`minutes\`: use changeSplit. ${FOR_SECRETARIAT}`,
   )
   async splitByRegion(@input(SplitByRegionInput) input: SplitByRegionInput, @currentViewer viewer: Viewer) {
     const agendaItem = await this.structure.change(viewer, [AgendaItem, input.agendaItemId], (change) =>

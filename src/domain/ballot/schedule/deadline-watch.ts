@@ -49,7 +49,7 @@ export class DeadlineWatch {
   async check<Result>(close: (ids: readonly string[]) => Promise<Result>): Promise<Result> {
     const { now, due } = await this.read();
     const hasGap = Date.now() > this.checkedAt + this.interval + SLACK;
-    const since = (this.since = hasGap ? now : (this.since ?? now));
+    const since = (this.since = hasGap ? now : Math.min(this.since ?? now, now));
     const { missingKeys } = this.secrecy;
     this.withoutKey = new Set(due.flatMap(({ id }) => (missingKeys.includes(id) || this.withoutKey.has(id) ? id : [])));
     const counts = ({ id, closesAt }: DueBallot): boolean => closesAt >= since && !this.withoutKey.has(id);
@@ -90,9 +90,9 @@ export class DeadlineWatch {
 }
 
 const DUE = `
-  SELECT (1000 * extract(epoch FROM statement_timestamp()))::float8 AS now, (
+  SELECT (1000 * extract(epoch FROM now()))::float8 AS now, (
     SELECT json_agg(due ORDER BY "closesAt") FROM (
       SELECT id, 1000 * extract(epoch FROM closes_at) AS "closesAt" FROM ballot b
-      WHERE closed_at IS NULL AND closes_at <= statement_timestamp()
+      WHERE closed_at IS NULL AND closes_at <= now()
         AND NOT EXISTS (SELECT FROM ballot_seal s WHERE s.ballot_id = b.id AND s.fault <> 'KEY_MISSING')
       ORDER BY closes_at LIMIT 200) due) AS due`;
