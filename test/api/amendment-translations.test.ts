@@ -85,13 +85,13 @@ async function amend(target: Target, texts: Partial<Texts>, version = 1): Promis
 }
 
 async function translate(amendmentId: string, locale: string, text: string): Promise<void> {
-  const answer = await secretariat.mutate("fileAmendmentTranslation", { amendmentId, locale, text });
+  const answer = await secretariat.mutateAsRead("fileAmendmentTranslation", { amendmentId, locale, text });
   expect(answer).toMatchObject({ __typename: "FileAmendmentTranslationSuccess" });
 }
 
 /** Has the sponsor accept an amendment. */
 async function accept(amendmentId: string): Promise<void> {
-  const answer = await zambia!.mutate("acceptAmendment", { amendmentId }, "amendment { state }");
+  const answer = await zambia!.mutateAsRead("acceptAmendment", { amendmentId }, "amendment { state }");
   expect(answer.amendment.state).toBe("ACCEPTED_BY_SPONSORS");
 }
 

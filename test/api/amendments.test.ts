@@ -320,7 +320,7 @@ describe("amendments", () => {
       proposedText: "Thanks the host.",
       acceptances: [],
     });
-    for (const head of [nigeria!, zambia!]) await head.mutate("acceptAmendment", { amendmentId });
+    for (const head of [nigeria!, zambia!]) await head.mutateAsRead("acceptAmendment", { amendmentId });
     expect((await paragraphTextsOf(zambia!, text.id)).at(-1)).toBe("Warmly thanks the host.");
   });
 

@@ -74,11 +74,10 @@ describe("correctsAttendance", () => {
       chair,
       "roundTable",
       roundTableId,
-      "seats { firstCheckedInAt } attendanceCalls { presentCount correctedPresentCount }",
+      "seats { firstCheckedInAt } attendanceCalls { presentCount }",
     );
     expect(seats.filter(({ firstCheckedInAt }) => firstCheckedInAt)).toHaveLength(2);
-    expect(attendanceCalls.map(({ presentCount }) => presentCount)).toEqual([2, 3, 4, 2]);
-    expect(attendanceCalls.map(({ correctedPresentCount }) => correctedPresentCount)).toEqual([2, 2, 2, 2]);
+    expect(attendanceCalls.map(({ presentCount }) => presentCount)).toEqual([2, 2, 2, 2]);
     for (const kind of ["attendance", "summary-record"]) {
       const file = await download(chair, `/files/${kind}/${roundTableId}/en.docx`);
       const text = (await docxParagraphs(new Uint8Array(await file.arrayBuffer()))).join("\n");
@@ -208,10 +207,7 @@ describe("correctsAttendance", () => {
     await postIdea(heads.GH, africa.breakoutId, "We came late.");
     await bringBack(chair, agendaItemId);
     expect(await meeting.correct("GH")).toBe("OK");
-    expect([await attendedAt(chair, meeting), await attendedAt(chair, africa)]).toEqual([
-      "KE NG TZ ZM",
-      "GH KE NG TZ ZM",
-    ]);
+    expect([await attendedAt(chair, meeting), await attendedAt(chair, africa)]).toEqual(["KE NG TZ ZM", "GH KE NG ZM"]);
     expect((await recountAfter(server, conferenceId)).findings).toEqual([]);
   });
 });
@@ -253,7 +249,7 @@ describe("a slip that splits have copied", () => {
   });
 });
 
-it("the record counts apart a delegation whose priorities reach the plenary without a check-in there", async () => {
+it("a delegation that names priorities at its region has attended, also in the plenary's record", async () => {
   const meeting = await arrange("ZM KE NG");
   const { chair, heads, roundTableId, agendaItemId } = meeting;
   await meeting.checkIn("ZM");
@@ -263,9 +259,7 @@ it("the record counts apart a delegation whose priorities reach the plenary with
   await change(heads.KE, "namePriorities", { rankingId, topicIds });
   await bringBack(chair, agendaItemId);
   for (const id of [roundTableId, africa.roundTableId])
-    expect((await recordOf(chair, id)).join(" ")).toContain(
-      "1 of 3 member delegations attended. Further delegations that named priorities without a check-in here: 1.",
-    );
+    expect((await recordOf(chair, id)).join(" ")).toMatch(/2 of 3 member delegations attended\.(?! Further)/);
 });
 
 describe("check-ins of earlier days", () => {
@@ -286,14 +280,9 @@ describe("check-ins of earlier days", () => {
     await postIdea(heads.ZM, await openBreakout(chair, agendaItemId), "Our ports have no scanners.");
     await meeting.checkIn("UG");
     await change(colleague, "checkIn", { roundTableId });
-    expect([await earlyAt(chair, roundTableId), await earlyAt(heads.UG, roundTableId)]).toEqual([
-      "GH KE NG TZ ZM",
-      null,
-    ]);
+    expect([await earlyAt(chair, roundTableId), await earlyAt(heads.UG, roundTableId)]).toEqual(["GH KE NG ZM", null]);
 
-    const clearing = { roundTableId, entries: [], clearsEarlyCheckIns: true };
-    const mixed = { ...meeting.mistaken("GH"), clearsEarlyCheckIns: true };
-    expect(await outcomeOf(chair, "callAttendance", mixed)).toMatch(/^VALUES_CONFLICT/);
+    const clearing = { roundTableId, entries: [] };
     await change(chair, "callAttendance", clearing);
     // Zambia has posted an idea since, so it is only checked out.
     expect(await meeting.state()).toEqual({ present: "NG UG", attended: "NG UG ZM" });
@@ -319,7 +308,7 @@ describe("check-ins of earlier days", () => {
     await backdateCheckIns(server, roundTableId);
     await meeting.checkIn("ZM");
     await meeting.open();
-    await split(chair, agendaItemId, { clearsEarlyCheckIns: true });
+    await split(chair, agendaItemId);
     expect([await presentAt(chair, { roundTableId }), await attendedAt(chair, { roundTableId })]).toEqual(["ZM", "ZM"]);
     await bringBack(chair, agendaItemId);
     expect(await meeting.state()).toEqual({ present: "ZM", attended: "ZM" });

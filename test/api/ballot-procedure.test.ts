@@ -145,7 +145,7 @@ describe("a ballot by consensus", () => {
         ballot: {
           state: "CLOSED",
           objections: [{ reason: "Paragraph 2 goes too far.", delegation: { country: { code: "KE" } } }],
-          decision: { outcome: "NOT_ADOPTED", objectionCount: 1 },
+          decision: { outcome: "NO_CONSENSUS", objectionCount: 1 },
           recommendation: { state: "UNDER_CONSIDERATION" },
         },
       });
@@ -215,7 +215,9 @@ describe("a roll-call vote", () => {
     const { eligibleDelegations } = await readBallot(ballotId, "eligibleDelegations { callOrder }");
     expect(eligibleDelegations.map((entry: any) => entry.callOrder)).toEqual([1, 2, 3, 4, 5, 6]);
     expect(await head("ng").execute("CastVote", { ballotId, choice: "FOR" })).toMatchObject({ code: "NOT_CALLED" });
-    expect(await head("ng").mutate("callNextDelegation", { ballotId })).toMatchObject({ code: "NOT_ENTITLED" });
+    expect(await head("ng").mutate("callNextDelegation", { ballotId, lastCall: 0 })).toMatchObject({
+      code: "NOT_ENTITLED",
+    });
     expect(await chair.mutate("callNextDelegation", { ballotId, lastCall: 7 })).toMatchObject({
       code: "STALE_VERSION",
     });
@@ -252,7 +254,7 @@ describe("a roll-call vote", () => {
     expect(await head("tz").execute("CastVote", { ballotId, choice: "FOR" })).toMatchObject({
       __typename: "CastVoteSuccess",
     });
-    expect(await chair.mutate("callNextDelegation", { ballotId })).toMatchObject({ code: "INVALID_STATE" });
+    expect(await chair.mutate("callNextDelegation", { ballotId, lastCall })).toMatchObject({ code: "INVALID_STATE" });
     const { ballot } = await chair.mutate("closeBallot", { ballotId }, "ballot { decision { outcome tally { for } } }");
     expect(ballot.decision).toEqual({ outcome: "ADOPTED", tally: { for: 3 } });
   });
@@ -580,7 +582,7 @@ describe("after the close of a ballot", () => {
       outcome: "NO_QUORUM",
       quorumBase: 4,
       quorum: 3,
-      presentCountAtClose: 2,
+      presentCountAtClose: 0, // those who are still there were not eligible in this ballot
       recount: { isConsistent: true },
     });
   });

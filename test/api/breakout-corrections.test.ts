@@ -140,9 +140,8 @@ describe("a report", () => {
         secretariat.mutate("createPriorityRow", { roundTableId, title, topicIds: [topics[index].id] }),
       );
     const isOutdated = async () => (await readNode(chair, rankingId, "Ranking", "isReportOutdated")).isReportOutdated;
-    const report = async (replacesOutdated?: boolean) =>
-      (await chair.mutate("reportPriorities", { rankingId, replacesOutdated }, "report { id }")).report.id;
-    expect([await isOutdated(), await report(true)]).toEqual([false, reportId]);
+    const report = async () => (await chair.mutate("reportPriorities", { rankingId }, "report { id }")).report.id;
+    expect([await isOutdated(), await report()]).toEqual([false, reportId]);
 
     for (const [topicId, locale, title] of [
       [ids[0], "EN", "Testing laboratories"],
@@ -150,11 +149,11 @@ describe("a report", () => {
       [ids[1], "EN", "Frontiers"],
     ])
       await expectSuccess(chair.mutate("renameIdeaTopic", { topicId, locale, title }));
-    expect([await report(), await isOutdated()]).toEqual([reportId, true]);
-    expect(await zambia.mutate("reportPriorities", { rankingId, replacesOutdated: true })).toMatchObject({
+    expect(await isOutdated()).toBe(true);
+    expect(await zambia.mutate("reportPriorities", { rankingId })).toMatchObject({
       reason: "CHAIR_ONLY",
     });
-    const sent = await Promise.all([report(true), report(true)]);
+    const sent = await Promise.all([report(), report()]);
     expect([new Set([reportId, ...sent]).size, await report(), await isOutdated()]).toEqual([2, sent[0], false]);
     expect((await table()).rows).toEqual([
       { title: "Testing laboratories", fr: "Laboratoires", isArranged: true, total: 2 },
@@ -163,7 +162,7 @@ describe("a report", () => {
 
     await expectSuccess(chair.mutate("changeBreakout", { breakoutId, question: "What is missing?" }));
     expect(await isOutdated()).toBe(true);
-    await report(true);
+    await report();
     expect((await table()).reports).toMatchObject([{ question: "What is missing?" }]);
   });
 });
@@ -280,17 +279,20 @@ describe("a straw poll", () => {
     expect(await record()).not.toContain("Three months");
   });
 
-  it("warns if a correction after its close changes letters, and the record quotes a changed name", async () => {
+  it("warns if a correction after its close changes letters, and never turns Zambia into Gambia", async () => {
     const strawPollId = await ask(itemIds[0]!, "Who hosts the meting?", ["Zambia", "perú"]);
     await expectSuccess(chair.mutate("closeStrawPoll", { strawPollId }));
     const warningsOf = async (question: string, options: string[]): Promise<string[]> =>
       (await expectSuccess(chair.mutate("correctStrawPoll", { strawPollId, question, options }, "warnings"))).warnings;
     expect(await warningsOf("Who hosts the meting ?", ["Zambia", "Peru"])).toEqual([]);
-    expect(await warningsOf("Who hosts the meeting?", ["Gambia", "Peru"])).toEqual([
+    expect(await warningsOf("Who hosts the meeting?", ["Zambia", "Peru"])).toEqual([
       expect.stringContaining("“meting” now stand under “meeting”"),
-      expect.stringContaining("“Zambia” now stand under “Gambia”"),
     ]);
-    expect(await record()).toContain("were given. The delegations had read “Zambia” for “Gambia”. Gambia: 1.");
+    expect(await correct(strawPollId, "Who hosts the meeting?", { options: ["Gambia", "Peru"] })).toMatchObject({
+      reason: "SPELLING_ONLY",
+    });
+    await warningsOf("Who hosts the meeting?", ["Zambai", "Peru"]);
+    expect(await record()).toContain("were given. The delegations had read “Zambia” for “Zambai”. Zambai: 1.");
     await expectSuccess(chair.mutate("discardStrawPoll", { strawPollId }));
   });
 

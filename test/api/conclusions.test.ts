@@ -224,10 +224,14 @@ describe("the conclusions of a conference", () => {
     expect(undecided).not.toContainEqual({ id: withdrawn });
     expect(await undecidedFor(plenary.chair)).toBeNull();
     await arrange(secretariat, conference.id, { recommendationIds: [] });
+    expect(await secretariat.mutate("publishConclusions", { conferenceId: conference.id })).toMatchObject({
+      reason: "TEXTS_LEFT_OUT",
+      objects: [{ id: africa.recommendationId }],
+    });
     expect(
       await secretariat.mutate(
         "publishConclusions",
-        { conferenceId: conference.id },
+        { conferenceId: conference.id, leftOutIds: undecided.map(({ id }) => id) },
         "undecidedRecommendations { id }",
       ),
     ).toMatchObject({ undecidedRecommendations: undecided });

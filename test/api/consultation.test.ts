@@ -260,7 +260,9 @@ describe("a consultation", () => {
     expect(await extend(secretariat, 1_800, 2)).toBe("InvalidState");
     expect(await totals(secretariat)).toEqual(shown);
     for (const client of [facilitator!, other!, head]) expect(await totals(client)).toEqual([]);
-    await expectSuccess(secretariat.mutate("publishThemes", { consultationId, expectedVersion: 2 }));
+    await expectSuccess(
+      secretariat.mutate("publishThemes", { consultationId, expectedVersion: 2, figures: "REGIONS" }),
+    );
     for (const client of [other!, head]) expect(await totals(client)).toEqual(shown);
   });
 
@@ -304,7 +306,9 @@ describe("a consultation", () => {
       return client.mutate("setAgendaItemSources", input);
     };
     expect((await name(facilitator!, 0)).__typename).toBe("NotFound"); // not published yet
-    await expectSuccess(secretariat.mutate("publishThemes", { consultationId, expectedVersion: 3 }));
+    await expectSuccess(
+      secretariat.mutate("publishThemes", { consultationId, expectedVersion: 3, figures: "REGIONS" }),
+    );
     expect((await file(3, 8)).__typename).toBe("InvalidState");
     for (const client of [facilitator!, other!, head])
       expect(await read(client, consultationId, fields)).toEqual({ themes: [africa] });

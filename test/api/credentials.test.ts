@@ -31,7 +31,7 @@ beforeAll(async () => {
     furtherDelegates: ["ALTERNATE"],
   });
   [roundTable, secretariat, officer] = await Promise.all([
-    openRoundTable(conference, "africa", ["head-zm", "head-ke", "head-ng", "head-gh", "head-tz"]),
+    openRoundTable(conference, "africa", ["head-zm", "head-ke", "head-ng", "head-gh", "head-tz", "head-ug", "head-sn"]),
     conference.as("secretariat"),
     conference.as("officer"),
   ]);
@@ -42,7 +42,7 @@ const idOf = (country: string): string => delegations.get(country)!.id;
 const delegateOf = (country: string, place: string): string =>
   delegations.get(country)!.delegates.get(place)!.delegateId;
 const decide = (client: Client, country: string, decision: string, more: object = {}) =>
-  client.mutate(
+  client.mutateAsRead(
     "decideCredentials",
     { delegationId: idOf(country), decision, reason: "As examined.", ...more },
     DELEGATION,
@@ -193,6 +193,7 @@ describe("a decision on credentials", () => {
   it("takes effect with the next ballot, which lists exactly the delegations that may vote", async () => {
     const vote = (ref: string, ballotId: string) =>
       roundTable.heads.get(ref)!.execute("CastVote", { ballotId, choice: "FOR" });
+    for (const country of ["gh", "tz", "ug", "sn"]) await decide(officer, country, "ACCEPTED");
     const first = await openBallotOnNewText();
     await decide(officer, "ng", "REJECTED");
     await secretariat.mutate("suspendVotingRights", { delegationId: idOf("ke"), reason: "Contributions unpaid." });

@@ -101,7 +101,7 @@ describe("a delegation that leaves after it has taken part", () => {
     await first!.mutate("objectToConsensus", { ballotId });
     await leave(roundTable, [first!]);
     const { decision } = await decide(roundTable, ballotId);
-    expect(decision).toMatchObject({ outcome: "NOT_ADOPTED", presentCountAtClose: 3, quorum: 3 });
+    expect(decision).toMatchObject({ outcome: "NO_CONSENSUS", presentCountAtClose: 3, quorum: 3 });
   });
 });
 

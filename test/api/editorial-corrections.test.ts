@@ -149,7 +149,7 @@ describe("an editorial correction", () => {
     const check = (expectedVersion: number, more: object) => {
       const paragraphs = [{ paragraphId: paragraphIds[3], text: "Phrase mieux traduite." }];
       const input = { recommendationId: id, expectedVersion, locale: "FR", paragraphs, isConformed: true };
-      return expectSuccess(secretariat.mutate("fileTranslation", { ...input, ...more }));
+      return expectSuccess(secretariat.mutateAsRead("fileTranslation", { ...input, ...more }));
     };
     await expectSuccess(correctWords(chair, id, "experience", "expertise"));
     await check(2, {});

@@ -64,22 +64,21 @@ describe("a list of delegates", () => {
     return server.sql(query, [id, topic.last_seq]);
   };
 
-  it("reports placeholders and similar names only with isStrict, which a line can overrule", async () => {
+  it("reports placeholders and similar names, which a line can overrule", async () => {
     const rows = ["Nguyễn Văn Hùng", "Nguyễn Văn Hưng", "Nguyen Van Hung", "TBC"].map((name) => row("KE", name));
-    expect(actionsIn(await enrol(rows, true))).toEqual(["ADD", "ADD", "ADD", "ADD"]);
-    const strictly = async (lines: object[]): Promise<object[]> => {
-      const input = { conferenceId: viewers.conference.id, rows: lines, dryRun: true, isStrict: true };
+    const problemsOf = async (lines: object[]): Promise<object[]> => {
+      const input = { conferenceId: viewers.conference.id, rows: lines, dryRun: true };
       return (await viewers.as.secretariat.mutate("enrolDelegates", input, "rows { problem mayConfirmName }")).rows;
     };
     const fine = { problem: null, mayConfirmName: false };
-    expect(await strictly([...rows, rows[0]!])).toEqual([
+    expect(await problemsOf([...rows, rows[0]!])).toEqual([
       fine,
       fine,
       { problem: "NAME_REPEATED", mayConfirmName: true },
       { problem: "NAME_PLACEHOLDER", mayConfirmName: true },
       { problem: "NAME_REPEATED", mayConfirmName: false },
     ]);
-    expect(await strictly(rows.map((one) => ({ ...one, isNameConfirmed: true })))).toEqual(rows.map(() => fine));
+    expect(await problemsOf(rows.map((one) => ({ ...one, isNameConfirmed: true })))).toEqual(rows.map(() => fine));
   });
 
   it("is accepted only from the secretariat, even for a dry run", async () => {

@@ -84,7 +84,7 @@ describe("a list with external ids", () => {
       expect(await outcomes(row(null, name), row("1", "Ada Banda"))).toEqual(["NAME_REPEATED", "CHANGE_NAME"]);
     for (const id of ["", "a\u0000", "x".repeat(256)])
       expect(await outcomes(row(id, "Ben"))).toEqual(["EXTERNAL_ID_INVALID"]);
-    expect(await enrol([row("1", "TBC")], { isStrict: true })).toMatchObject([{ problem: "NAME_PLACEHOLDER" }]);
+    expect(await enrol([row("1", "TBC")])).toMatchObject([{ problem: "NAME_PLACEHOLDER" }]);
   });
 
   it("takes two people with the same name only if that is confirmed", async () => {

@@ -56,7 +56,9 @@ describe("the follow-up of conclusions", () => {
     const filed = { consultationId, expectedVersion: 1, themes };
     const fields = "consultation { themes { id } }";
     const { consultation } = await expectSuccess(secretariat.mutate("fileThemes", filed, fields));
-    await expectSuccess(secretariat.mutate("publishThemes", { consultationId, expectedVersion: 2 }));
+    await expectSuccess(
+      secretariat.mutate("publishThemes", { consultationId, expectedVersion: 2, figures: "REGIONS" }),
+    );
     const { agendaItemId } = africa;
     const sources = { agendaItemId, expectedVersion: 1, themeIds: [consultation.themes[0].id] };
     await expectSuccess(secretariat.mutate("setAgendaItemSources", sources));

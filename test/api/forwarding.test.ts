@@ -20,8 +20,11 @@ beforeAll(async () => {
   regions = await openRegions(viewers.conference);
 });
 
-const forwardAs = (person: Person, input: object, fields?: string): Promise<any> =>
-  viewers.as[person].mutate("forwardRecommendation", input, fields);
+const forwardAs = async (person: Person, input: any, fields?: string): Promise<any> => {
+  const { data } = await regions.plenaryChair.run("Room", { roundTableId: regions.plenaryId });
+  const agendaItemId = data.roundTable.agendaItems[0].id;
+  return viewers.as[person].mutate("forwardRecommendation", { agendaItemId, ...input }, fields);
+};
 
 /** Has Africa adopt a new text. Returns its id. */
 async function adoptText(title = "Adopted", roundTable: OpenRoundTable = regions.africa): Promise<string> {
@@ -56,7 +59,7 @@ describe("forwarding a text to the plenary", () => {
       expect(await answer({ recommendationId: id, agendaItemId })).toBe("NotFound");
   });
 
-  it("adds the text to the given agenda item, or to the first one for decisions, but never to a closed or deferred one", async () => {
+  it("adds the text to the given agenda item, or to the only one that fits", async () => {
     const conference = await buildConference(server, { number: 2, africanDelegations: 1 });
     const [africa, secretariat] = await Promise.all([openRoundTable(conference), conference.as("secretariat")]);
     const items = await server.sql<{ id: string }>(
@@ -70,9 +73,17 @@ describe("forwarding a text to the plenary", () => {
       const fields = "recommendation { state } forwarded { agendaItem { id } }";
       return secretariat.mutate("forwardRecommendation", { recommendationId, agendaItemId }, fields);
     };
-    expect(await forwardTo(await adoptText("One", africa))).toMatchObject({ forwarded: { agendaItem: { id: first } } });
-    expect(await forwardTo(await adoptText("Two", africa), second)).toMatchObject({
-      forwarded: { agendaItem: { id: second } },
+    const one = await adoptText("One", africa);
+    expect(await forwardTo(one)).toMatchObject({
+      reason: "VALUE_MISSING",
+      message: expect.stringContaining("forwardingTargets"),
+    });
+    await server.sql("UPDATE agenda_item SET title = 'River data' WHERE id = ANY ($1)", [
+      [second, africa.agendaItemId],
+    ]);
+    expect(await forwardTo(one)).toMatchObject({ forwarded: { agendaItem: { id: second } } });
+    expect(await forwardTo(await adoptText("Two", africa), first)).toMatchObject({
+      forwarded: { agendaItem: { id: first } },
     });
 
     const id = await adoptText("Three", africa);
@@ -174,8 +185,7 @@ describe("forwarding a text to the plenary", () => {
     const first = await forwardAs("secretariat", input, fields);
     expect(first.forwarded.id).toBeTruthy();
     expect(await forwardAs("secretariat", input, fields)).toEqual(first);
-    const agendaItemId = first.forwarded.agendaItem.id;
-    expect(await forwardAs("secretariat", { ...input, agendaItemId })).toMatchObject({
+    expect(await forwardAs("secretariat", { ...input, agendaItemId: null })).toMatchObject({
       __typename: "IdempotencyConflict",
     });
     expect(await forwardAs("secretariat", { recommendationId })).toMatchObject({ __typename: "InvalidState" });

@@ -219,7 +219,7 @@ describe("hidden names", () => {
       const work = async () => {
         ideaId = await postIdea(author, breakoutId, "One", more);
         await expectSuccess(author.mutate("editIdea", { ideaId, kind: "REQUEST", body: "Two", locale: "EN" }));
-        await expectSuccess(support(supporter, ideaId));
+        await expectSuccess(supporter.mutate("supportIdea", { ideaId, isSupported: true, expectedVersion: 2 }));
         await expectSuccess(supporter.mutate("namePriorities", { rankingId, topicIds }));
       };
       const events = await eventsDuring(africa, work, SELECTION, reader);

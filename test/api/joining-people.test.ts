@@ -132,7 +132,7 @@ describe("same person, new phone", () => {
     );
     expect(data.refreshSession.endReason).toBe("NEW_DEVICE");
     expect(await outcomeOf(chair, "undoJoinAdmissions", meeting.input([old]))).toBe("JOIN_REQUEST_GONE");
-    await change(chair, "undoJoinAdmissions", meeting.input([request], { correctsAttendance: true }));
+    await change(chair, "undoJoinAdmissions", meeting.input([request]));
     expect([await signsIn(request.secret), await presentAt(chair, meeting)]).toEqual([false, "ZM"]);
     expect(await read(chair, "conference", meeting.conferenceId, "joinRequests { name }")).toEqual({
       joinRequests: [],
@@ -314,7 +314,9 @@ describe("people without a country", () => {
     await split(chair, meeting.agendaItemId);
     const ask = () => meeting.ask("ZZ", "Tala", newSecret(), { isTranslator: true });
     const request = await ask();
-    expect(await read(chair, "conference", conferenceId, "joinRequests { id }")).toEqual({ joinRequests: [] });
+    expect(await read(chair, "conference", conferenceId, "joinRequests { name }")).toEqual({
+      joinRequests: [{ name: "Tala" }],
+    });
     expect(await admitting(meeting, [request])).toBe("FUNCTION_NEEDED");
     expect(await admitting(meeting, [request], { function: "HEAD" })).toBe("VALUES_CONFLICT asTranslator");
     expect(await admitting(meeting, [await meeting.ask("SN")], { asTranslator: true })).toBe(

@@ -86,7 +86,7 @@ describe("amendments to one paragraph", () => {
     return answer.amendment.id as string;
   };
   const accept = async (_: string, amendmentId: string): Promise<void> => {
-    expect(await zambia!.mutate("acceptAmendment", { amendmentId }, "amendment { state }")).toMatchObject({
+    expect(await zambia!.mutateAsRead("acceptAmendment", { amendmentId }, "amendment { state }")).toMatchObject({
       amendment: { state: "ACCEPTED_BY_SPONSORS" },
     });
   };

@@ -206,12 +206,20 @@ describe("merging texts in the plenary", () => {
     expect(await french()).toMatchObject({ isChecked: true });
   });
 
-  it("uses only the chosen paragraphs, but keeps all texts as origins", async () => {
+  it("puts the chosen paragraphs in their order, loses none, and keeps all texts as origins", async () => {
     const [one, two] = await proposeTwo();
     const [ofOne, ofTwo] = [await paragraphIdsOf(one!), await paragraphIdsOf(two!)];
+    const chosen = { recommendationIds: [one, two], paragraphIds: [ofTwo[0], ofOne[2], ofTwo[2], ofTwo[1]] };
+    expect(await merge(chair, chosen)).toMatchObject({ reason: "VALUE_MISSING" });
     const { recommendation } = await merge(
       chair,
-      { recommendationIds: [one, two], paragraphIds: [ofTwo[0], ofOne[2], ofTwo[2], ofTwo[1]] },
+      {
+        ...chosen,
+        alternatives: [
+          { paragraphId: ofOne[0], insteadOfId: ofTwo[0] },
+          { paragraphId: ofOne[1], insteadOfId: ofTwo[1] },
+        ],
+      },
       "recommendation { origins { symbol } currentVersion { paragraphs { text } } }",
     );
     expect(recommendation.origins).toHaveLength(2);

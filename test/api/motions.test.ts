@@ -149,9 +149,9 @@ describe("a motion to take no action", () => {
     const { id } = await propose();
     const { ballotId } = await openMotion(roundTable, id, null, { mode: "SECRET" });
     const cast = () => castSecretVotes(roundTable, ballotId, ["FOR", "FOR", "FOR", "AGAINST"]);
-    const selection = "... on MotionEvent { actor { id } ballotEvent { __typename } }";
+    const selection = "... on BallotEvent { actor { id } ballot { motion { kind } } }";
     expect(await eventsDuring(roundTable, cast, selection)).toEqual([
-      { __typename: "MotionTurnoutChangedEvent", actor: null, ballotEvent: { __typename: "TurnoutChangedEvent" } },
+      { __typename: "TurnoutChangedEvent", actor: null, ballot: { motion: { kind: "NO_ACTION" } } },
     ]);
     await voteAndDeclare(roundTable, ballotId, []);
     expect(await read(id)).toMatchObject({ state: "DEFERRED", results: ["CARRIED"] });
@@ -257,62 +257,34 @@ describe("a separate vote", () => {
   });
 });
 
-describe("a program that does not ask for motions", () => {
-  it("meets their ballots in no field, event or error", async () => {
-    const { id } = await propose();
-    const { agendaItemId } = roundTable;
-    const query = `{
-      recommendation(id: "${id}") { state ballots { id } }
-      roundTable(id: "${roundTable.id}") { ballots(last: 100) { nodes { id } } summaryRecord(locale: EN) { sections { sentences { source { id } } } } }
-      conference(id: "${conference.id}") { ballots(last: 100) { nodes { id } } }
-      recount(conferenceId: "${conference.id}") { decisionCount ballots { ballot { id } } } }`;
-    const before = (await secretariat.send(query)).data;
-    const cursor = (await chair.send(`{ roundTable(id: "${roundTable.id}") { liveCursor } }`)).data.roundTable
-      .liveCursor;
-    const own = (more: string) =>
-      zambia.subscribe(
-        `subscription { myBallotEvents(roundTableId: "${roundTable.id}", after: "${cursor}" ${more}) { ballot { id } } }`,
-      );
-    const [plain, withMotions] = [own(""), own("withMotions: true")];
-    const seen: unknown[] = [];
-    let ballotId = "";
-    const selection = "... on BallotEvent { ballot { id } } ... on RecommendationEvent { recommendation { id } }";
-    const events = await eventsDuring(
-      roundTable,
-      async () => {
-        ({ ballotId } = await openMotion(roundTable, id, null, { tallyVisibility: "HIDDEN" }));
-        const refusals = [
-          await chair.mutate("openBallot", { recommendationId: id }),
-          await kenya.mutate("requestFloor", { agendaItemId, kind: "POINT_OF_ORDER" }),
-        ];
-        for (const { objects } of refusals) expect(objects).toEqual([{ __typename: "Motion", id: expect.any(String) }]);
-        const point = { agendaItemId, kind: "POINT_OF_ORDER", ballotId };
-        const { intervention } = await kenya.mutate(
-          "requestFloor",
-          point,
-          "intervention { id ballot { id } motion { kind } }",
-        );
-        expect(intervention).toMatchObject({ ballot: null, motion: { kind: "NO_ACTION" } });
-        await expectSuccess(chair.mutate("extendBallot", { ballotId, seconds: 600 }));
-        seen.push((await secretariat.send(query)).data);
-        await voteAndDeclare(roundTable, ballotId, YES);
-        seen.push((await secretariat.send(query)).data);
-      },
-      selection,
-    );
-    expect(JSON.stringify([seen, events])).not.toContain(ballotId);
-    expect(seen[1]).toMatchObject({ recommendation: { state: "DEFERRED", ballots: [] }, recount: before.recount });
-    expect(events.map((one) => one.__typename).filter((type) => /^(Motion|Recommendation)/.test(type))).toEqual(
-      "MotionOpened RecommendationStateChanged MotionUpdated MotionVoteRecorded MotionClosed MotionDeclared RecommendationStateChanged"
-        .split(" ")
-        .map((name) => `${name}Event`),
-    );
-    const ordinary = await openBallot(roundTable);
-    await voteAndDeclare(roundTable, ordinary, YES);
-    await Promise.all([plain.until(1), withMotions.until(2)]);
-    const idsIn = ({ messages }: typeof plain) => messages.map(({ data }) => data.myBallotEvents.ballot.id);
-    expect([idsIn(plain), idsIn(withMotions)]).toEqual([[ordinary], [ballotId, ordinary]]);
-  });
+it("the ballot on a motion is in every list and feed of ballots, so that any client can vote", async () => {
+  const { id } = await propose();
+  const cursor = (await chair.send(`{ roundTable(id: "${roundTable.id}") { liveCursor } }`)).data.roundTable.liveCursor;
+  const own = zambia.subscribe(
+    `subscription { myBallotEvents(roundTableId: "${roundTable.id}", after: "${cursor}") { ballot { id } } }`,
+  );
+  let ballotId = "";
+  const work = async () => {
+    ({ ballotId } = await openMotion(roundTable, id, null, { tallyVisibility: "HIDDEN" }));
+    await voteAndDeclare(roundTable, ballotId, YES);
+  };
+  const events = await eventsDuring(roundTable, work, "... on BallotEvent { ballot { id } }");
+  expect([...new Set(events.filter(({ ballot }) => ballot?.id === ballotId).map((one) => one.__typename))]).toEqual([
+    "BallotOpenedEvent",
+    "VoteCastEvent",
+    "BallotClosedEvent",
+    "DecisionDeclaredEvent",
+  ]);
+  const last = "ballots(last: 1) { nodes { id } }";
+  const { data } = await secretariat.send(`{ recommendation(id: "${id}") { ballots { id } }
+    roundTable(id: "${roundTable.id}") { ${last} } conference(id: "${conference.id}") { ${last} } }`);
+  await own.until(1);
+  expect([
+    data.recommendation.ballots,
+    data.roundTable.ballots.nodes,
+    data.conference.ballots.nodes,
+    [own.messages[0].data.myBallotEvents.ballot],
+  ]).toEqual(Array(4).fill([{ id: ballotId }]));
 });
 
 describe("the ballot on a text", () => {

@@ -236,7 +236,6 @@ describe("a waiting proposal ends", () => {
 
   it.each([
     ["PARAGRAPH_DELETED", () => deleteParagraph(paragraphIds[0]!)],
-    ["TEXT_PUT_TO_VOTE", () => openBallot({ ...room, recommendationId })],
     ["TEXT_ENDED", () => expectSuccess(room.zambia.mutate("withdrawRecommendation", { recommendationId }))],
     [
       "ROUND_TABLE_CLOSED",
@@ -254,15 +253,24 @@ describe("a waiting proposal ends", () => {
     expect(await tasks()).toEqual([]);
   });
 
-  it("when the plenary merges its text", async () => {
+  it("never by a vote or a merge, which wait until it is worded or declined", async () => {
     const plenary = await openRoundTable(room.conference, "plenary", ["head-zm", "head-ke"]);
     const { agendaItemId } = plenary;
     const ids = [plenary.recommendationId, await proposeText(plenary, "head-zm", { title: "More", text: URGES })];
     const id = await propose({ recommendationId: ids[1], paragraphId: null });
-    await expectSuccess(
-      plenary.chair.mutate("mergeRecommendations", { recommendationIds: ids, agendaItemId, title: "Both" }),
-    );
-    expect(await read(id, "lapseCause")).toEqual({ lapseCause: "TEXT_ENDED" });
+    const merge = () =>
+      plenary.chair.mutate("mergeRecommendations", { recommendationIds: ids, agendaItemId, title: "Both" });
+    expect(await merge()).toMatchObject({ reason: "RECOMMENDATION_UNSETTLED" });
+    await expectSuccess(plenary.chair.mutate("declineProposal", { proposalId: id, reason: "Said in paragraph 1." }));
+    await expectSuccess(merge());
+
+    const proposalId = await propose();
+    expect(await room.chair.mutate("openBallot", { recommendationId })).toMatchObject({
+      reason: "AMENDMENTS_PENDING",
+      message: expect.stringContaining("declineProposal"),
+    });
+    await expectSuccess(room.chair.mutate("declineProposal", { proposalId, reason: "Said in paragraph 1." }));
+    await openBallot({ ...room, recommendationId });
   });
 
   it("when its delegation leaves", async () => {

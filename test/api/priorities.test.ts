@@ -85,7 +85,7 @@ describe("a ranking", () => {
       [1, "C", 3],
       [2, "A", 1],
       [2, "B", 1],
-      [4, "D", 0],
+      [null, "D", 0],
     ]);
   });
 
@@ -201,8 +201,8 @@ it("the plenary gets a table of the regions' reports, and nothing else of their 
     expect(await rows()).toEqual([
       ["Cybercrime units", 3, [2, 1]],
       ["Borders", 3, [1, null]],
-      ["Training", 0, [3, null]],
-      ["Assets", 0, [null, 2]],
+      ["Training", 0, [null, null]],
+      ["Assets", 0, [null, null]],
     ]);
     rowId = id;
   });

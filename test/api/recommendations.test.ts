@@ -253,7 +253,7 @@ describe("the translation of a text", () => {
     const text = "un\n\ndeux\n\ntrois\n\nquatre\n\ncinq";
     const fileSeveralTimes = async () => {
       expect(await file({ text: "a\n\nb\n\nc\n\nd\n\ne", isConformed: false })).toEqual({});
-      for (const _ of [1, 2]) expect(await file({ text })).toEqual({});
+      for (const _ of [1, 2]) expect(await file({ text, expectedText: "a\n\nb\n\nc\n\nd\n\ne" })).toEqual({});
       expect(await file({ paragraphs: [{ paragraphId: paragraphIds[1], text: "deux" }] })).toEqual({});
       for (const more of [{ text, isConformed: false }, { text: text.replace("un", "une") }])
         expect(await file(more)).toMatchObject({ code: "INVALID_STATE" });
@@ -337,7 +337,7 @@ describe("the translation of a text", () => {
     const missingParagraphs = [{ paragraphId: paragraphIds[3] }];
     expect(incomplete.languages[2]).toEqual({ locale: "FR", conformity: null, missingParagraphs });
     expect(incomplete.texts.map((one: any) => one.locale)).toEqual(["EN"]);
-    expect(await plenary.chair.execute("OpenBallot", { recommendationId: id })).toMatchObject({
+    expect(await plenary.chair.execute("OpenBallot", { recommendationId: id, expectedVersion: 3 })).toMatchObject({
       code: "LANGUAGE_GATE_CLOSED",
     });
     const last = { paragraphs: [{ paragraphId: paragraphIds[3], text: "quatre, à Lyon" }] };

@@ -155,7 +155,7 @@ describe("names", () => {
       expectedVersion,
       items: [{ id: agendaItemId, title: "Vehicles", kind: "DECISION" }],
     });
-    expect(await titles()).toEqual(["Vehicles/Vehicles", "Lorries/Lorries"]);
+    expect(await titles()).toEqual(["Vehicles/Voitures", "Lorries/Lorries"]);
   });
 
   it("of a region reach its round table, unless that was renamed", async () => {

@@ -468,6 +468,7 @@ describe("a consensus", () => {
     const room = await openRoom();
     const rapporteur = await room.addStaff("RAPPORTEUR");
     await change(room.chair, "suspendVotingRights", { delegationId: room.idOf("ZM"), reason: "Arrears." });
+    await room.mark("CL", true);
     const input = { ballotId: await room.ask() };
     await room.mark("PE", false);
     for (const by of [rapporteur, room.zambia])

@@ -14,9 +14,8 @@ let africa: OpenRoundTable;
 let breakoutId: string;
 let zambia: Client, kenya: Client;
 
-const SEARCH = `query($conferenceId: ID!, $text: String!, $locale: Locale, $kind: SearchKind, $first: Int, $after: String,
-    $withProposers: Boolean! = false, $withTopics: Boolean! = false) {
-  search(conferenceId: $conferenceId, text: $text, locale: $locale, withProposers: $withProposers, withTopics: $withTopics) { counts { kind count }
+const SEARCH = `query($conferenceId: ID!, $text: String!, $locale: Locale, $kind: SearchKind, $first: Int, $after: String) {
+  search(conferenceId: $conferenceId, text: $text, locale: $locale) { counts { kind count }
     hits(kind: $kind, first: $first, after: $after) { totalCount pageInfo { hasNextPage endCursor } nodes {
       kind locale isByMachine paragraphId excerpt { text isMatch } recommendation { id } amendment { id } comment { id }
       idea { id delegation { id } } conclusion { id } topic { id } } } } }`;
@@ -134,30 +133,26 @@ describe("the search", () => {
     for (const text of [`${symbol}0`, `${symbol}/A.2`]) expect(await found(kenya, text)).toEqual([]);
     expect(await found(await conference.as("head-ca"), symbol)).toEqual([]);
 
-    const withProposers = { withProposers: true };
     for (const name of ["Zambia", "la Zambie", "Republic of Zambia", "لزامبيا"])
-      expect(await found(kenya, `crocodile ${name}`, withProposers)).toEqual(["TEXT Guards [crocodiles]."]);
-    expect(await found(kenya, "Kenya's crocodiles", withProposers)).toEqual(["AMENDMENT Feeds [crocodiles]."]);
+      expect(await found(kenya, `crocodile ${name}`)).toEqual(["TEXT Guards [crocodiles]."]);
+    expect(await found(kenya, "Kenya's crocodiles")).toEqual(["AMENDMENT Feeds [crocodiles]."]);
     for (const name of ["Kenya", "Kenia", "كينيا"]) {
-      const { nodes } = (await search(kenya, name, { ...withProposers, kind: "AMENDMENT" })).hits;
+      const { nodes } = (await search(kenya, name, { kind: "AMENDMENT" })).hits;
       expect([name, JSON.stringify(nodes)]).toEqual([name, expect.stringContaining("Feeds crocodiles.")]);
     }
-    expect(await found(kenya, "Zambia crocodiles")).toEqual([]);
-    expect(await found(await conference.as("head-ca"), "Zambia", withProposers)).toEqual([]);
+    expect(await found(await conference.as("head-ca"), "Zambia")).toEqual([]);
     await postIdea(zambia, breakoutId, "Crocodiles");
-    expect((await search(kenya, "Zambia", { ...withProposers, kind: "IDEA" })).hits.totalCount).toBe(0);
+    expect((await search(kenya, "Zambia", { kind: "IDEA" })).hits.totalCount).toBe(0);
   });
 
-  it("finds topics on request, in all their languages, until they are deleted", async () => {
+  it("finds topics in all their languages, until they are deleted", async () => {
     const topicId = await createTopic(africa.chair, breakoutId, "Stolen camels");
     await expectSuccess(africa.chair.mutate("renameIdeaTopic", { topicId, locale: "FR", title: "Chameaux volés" }));
-    const withTopics = { withTopics: true };
-    expect(await found(kenya, "chameau", withTopics)).toEqual(["TOPIC [Chameaux] volés"]);
-    expect((await search(kenya, "camel", withTopics)).hits.nodes).toMatchObject([{ topic: { id: topicId } }]);
-    expect(await search(kenya, "camel")).toMatchObject({ counts: { length: 5 }, hits: { totalCount: 0, nodes: [] } });
-    expect(await found(await conference.as("head-ca"), "camel", withTopics)).toEqual([]);
+    expect(await found(kenya, "chameau")).toEqual(["TOPIC [Chameaux] volés"]);
+    expect((await search(kenya, "camel")).hits.nodes).toMatchObject([{ topic: { id: topicId } }]);
+    expect(await found(await conference.as("head-ca"), "camel")).toEqual([]);
     await expectSuccess(africa.chair.mutate("deleteIdeaTopic", { topicId }));
-    expect(await found(kenya, "camel", withTopics)).toEqual([]);
+    expect(await found(kenya, "camel")).toEqual([]);
   });
 
   it("finds the translations that readers get, exactly where the original can be read", async () => {
@@ -171,7 +166,7 @@ describe("the search", () => {
     const commentId = await comment("Frogs", { locale: "EN" });
     const topicId = await createTopic(africa.chair, breakoutId, "Frogs");
     for (const id of [ideaId, commentId, topicId, africa.recommendationId]) await translate(id, "Frogs", "Grenouilles");
-    const find = (text: string, client = kenya) => found(client, text, { withTopics: true });
+    const find = (text: string, client = kenya) => found(client, text);
     expect(await find("grenouille")).toEqual(["IDEA [Grenouilles]", "COMMENT [Grenouilles]", "TOPIC [Grenouilles]"]);
     expect((await search(kenya, "grenouille")).hits.nodes[0]).toMatchObject({ locale: "FR", isByMachine: true });
     expect(await find("grenouille", await conference.as("observer-africa"))).toEqual([

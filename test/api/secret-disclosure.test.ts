@@ -303,7 +303,7 @@ describe("a secret ballot", () => {
       box: null,
       disclosure: null,
       receipt: null,
-      hasVoted: null,
+      hasVoted: false,
     });
   });
 });

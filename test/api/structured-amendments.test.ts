@@ -381,7 +381,7 @@ describe("annulling the ballot that adopted an amendment", () => {
   });
 
   it("is refused at the first step after the vote on the text", async () => {
-    const ballotId = await vote(await propose(remove(0)));
+    const ballotId = await vote(await propose(replace(3, "six", "two")));
     await vote(null);
     expect(await proposeAnnulment(ballotId)).toMatchObject({ reason: "RECOMMENDATION_STATE" });
   });
@@ -401,7 +401,7 @@ it("keeps corrected translations when a separate vote is annulled", async () => 
   const file = async (paragraphs) => {
     const expectedVersion = (await version("number")).number;
     const input = { recommendationId: id, expectedVersion, locale: "FR", paragraphs, isConformed: false };
-    await succeed(secretariat.mutate("fileTranslation", input));
+    await succeed(secretariat.mutateAsRead("fileTranslation", input));
   };
   await file(ROWS.map(([, , text], index) => ({ paragraphId: ids[index], text })));
   const separate = { recommendationId: id, kind: "SEPARATE_VOTE", paragraphIds: [ids[0]], mode: "RECORDED" };

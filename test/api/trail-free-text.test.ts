@@ -51,7 +51,7 @@ function withMarks(value: unknown, field: string): any {
 async function send(client: Client, mutation: string, input: object, result?: string): Promise<string> {
   const takesKey = stringFields(MUTATIONS[mutation]!.args[0]!.type, "").includes(".idempotencyKey");
   const marked = withMarks(takesKey ? { ...input, idempotencyKey: TEXT } : input, mutation);
-  const answer = await client.mutate(mutation, marked, result && `${result} { id }`);
+  const answer = await client.mutateAsRead(mutation, marked, result && `${result} { id }`);
   if (!answer.__typename.endsWith("Success")) throw new Error(`${mutation}: ${JSON.stringify(answer)}`);
   return result && answer[result].id;
 }

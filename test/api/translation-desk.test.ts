@@ -297,7 +297,7 @@ describe("a text at the desk", () => {
     const [, report] = await tasksOf(room.translator, room.id, "FR", "DONE");
     await expectSuccess(saveTask(room.translator, report, "Prie de faire rapport."));
     await expectSuccess(
-      room.secretariat.mutate("fileTranslation", {
+      room.secretariat.mutateAsRead("fileTranslation", {
         recommendationId: id,
         expectedVersion: 1,
         locale: "FR",
@@ -420,7 +420,10 @@ describe("a text at the desk", () => {
       state: "MISSING",
       machineText: "FR Notes the dunnart.",
     });
-    expect(await listedTranslations(room.kenya, room.id, room.agendaItemId)).toEqual(["*FR An idea"]);
+    expect(await listedTranslations(room.kenya, room.id, room.agendaItemId)).toEqual([
+      "*FR An idea",
+      "Bases de données aux frontières",
+    ]);
     expect(await listedTranslations(room.kenya, room.id, id)).toEqual(["*FR A dunnart comment"]);
 
     const idea = await taskFor(room.translator, room.id, "An idea");

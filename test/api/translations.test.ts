@@ -231,16 +231,8 @@ describe("the title of an agenda item", () => {
       { titleLocale: "FR", EN: "Cattle theft", ES: "Abigeato" },
       before + 1,
     ]);
-    const listed = (withItemTitle: boolean) =>
-      readNode(
-        room.kenya,
-        room.id,
-        "RoundTable",
-        `translations(parentId: "${id}", withItemTitle: ${withItemTitle}) { totalCount }`,
-      );
-    expect([await listed(false), await listed(true)]).toMatchObject(
-      [0, 2].map((totalCount) => ({ translations: { totalCount } })),
-    );
+    const listed = await readNode(room.kenya, room.id, "RoundTable", `translations(parentId: "${id}") { totalCount }`);
+    expect(listed.translations.totalCount).toBe(2);
 
     await change(id, { title: "Vols de bateaux" });
     expect(await titlesOf(id)).toMatchObject({ EN: "Vols de bateaux", ES: "Abigeato" });

@@ -2,6 +2,7 @@ import { createClient, type Client as SocketClient, type SubscribePayload } from
 import { createClient as createStreamClient } from "graphql-sse";
 import { WebSocket } from "ws";
 import { ACCESS_TOKEN_SECONDS } from "../../src/platform/auth/tokens.js";
+import { asRead } from "./as-read.js";
 import { contractOperation } from "./contract.js";
 
 /** A response of the API. `data` and `errors` are loosely typed, because tests state what they expect. */
@@ -88,6 +89,11 @@ export class Client {
     const { data, errors } = await this.send(query, { input });
     if (errors) throw new Error(`${name}: ${JSON.stringify(errors)}`);
     return data[name];
+  }
+
+  /** `mutate()` with the guards of somebody who has read the present words. */
+  mutateAsRead(name: string, input: object, fields?: string): Promise<any> {
+    return asRead(input, (sent) => this.mutate(name, sent, fields));
   }
 
   async accessToken(accessCode: string): Promise<string> {

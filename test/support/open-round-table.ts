@@ -1,3 +1,4 @@
+import { asRead } from "./as-read.js";
 import type { Client, Watch } from "./client.js";
 import type { TestConference } from "./conference.js";
 
@@ -38,10 +39,8 @@ export async function openRoundTable(
 
 /** Opens a ballot on the round table's text. Returns its id. */
 export async function openBallot(roundTable: OpenRoundTable, terms: object = {}): Promise<string> {
-  const result = await roundTable.chair.execute("OpenBallot", {
-    recommendationId: roundTable.recommendationId,
-    ...terms,
-  });
+  const input = { recommendationId: roundTable.recommendationId, ...terms };
+  const result = await asRead(input, (sent) => roundTable.chair.execute("OpenBallot", sent));
   if (!result.ballot) throw new Error(JSON.stringify(result));
   return result.ballot.id as string;
 }

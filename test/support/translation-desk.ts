@@ -74,7 +74,11 @@ export function saveTask(
   text: string,
   more = {},
 ): Promise<any> {
-  return client.mutate("saveTranslation", { subjectId, part, locale, wordingHash, text, ...more }, "text isDraft");
+  return client.mutateAsRead(
+    "saveTranslation",
+    { subjectId, part, locale, wordingHash, text, ...more },
+    "text isDraft",
+  );
 }
 
 /** Translates the open task with these words. */
