@@ -2,11 +2,10 @@
 import { isDeepStrictEqual } from "node:util";
 import { beforeAll, expect, it } from "@jest/globals";
 import { isRequiredInputField } from "graphql";
-import { openBreakout } from "../support/breakout.js";
+import { openBreakout, readNode } from "../support/breakout.js";
 import { openConsultation, submitAnswer } from "../support/consultation.js";
 import { closeWithConclusion, planAction } from "../support/follow-up.js";
 import { itForAll } from "../support/for-all.js";
-import { readNode } from "../support/presentation.js";
 import { publishedSchema } from "../support/published-schema.js";
 import { useServer } from "../support/server.js";
 import { openMeeting, split } from "../support/split.js";

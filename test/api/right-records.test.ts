@@ -30,7 +30,7 @@ it("no consensus is asked of delegations that could not object, and the refusal 
   expect(await quorum()).toEqual({ isMet: false, presentCount: 0, withoutVoteCount: 4, baseCount: 5 });
 
   const delegationIds = await Promise.all(["ZM", "KE", "NG"].map((code) => delegationIdOf(heads[code])));
-  await change(chair, "acceptCredentials", { conferenceId, delegationIds, reason: "The originals have come." });
+  await change(chair, "acceptCredentials", { delegationIds, reason: "The originals have come." });
   expect(await quorum()).toEqual({ isMet: true, presentCount: 3, withoutVoteCount: 1, baseCount: 5 });
   const ballotId = (await change(chair, "openBallot", asking, "ballot { id }")).ballot.id;
   for (const step of ["closeBallot", "declareDecision"]) await change(chair, step, { ballotId });
@@ -78,8 +78,9 @@ describe("attendance", () => {
     expect(await outcomeOf(heads.GH, "supportIdea", { ...support, expectedVersion: 2 })).toBe("STALE_VERSION");
     expect(await presentAt(chair, meeting)).toBe("KE NG ZM");
 
-    await change(chair, "changeBreakout", { breakoutId, hidesNames: true });
-    const idea = { breakoutId, kind: "CHALLENGE", locale: "EN", body: "Our neighbour looks away." };
+    const { agendaItem } = await change(chair, "addAgendaItem", { roundTableId, title: "Trust" }, "agendaItem { id }");
+    const hiddenId = await openBreakout(chair, agendaItem.id, { hidesNames: true });
+    const idea = { breakoutId: hiddenId, kind: "CHALLENGE", locale: "EN", body: "Our neighbour looks away." };
     const absent = { code: "NOT_PRESENT", message: expect.stringContaining("Call checkIn") };
     expect(await heads.GH.mutate("postIdea", idea)).toMatchObject(absent);
     await change(chair, "openBallot", { recommendationId });

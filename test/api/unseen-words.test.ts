@@ -1,10 +1,10 @@
 /** Each step that rests on words is sent after somebody has changed them: without its guard, with an old one, and with the right one. */
 import { beforeAll, expect, it } from "@jest/globals";
-import { createTopic, openBreakout, openRanking, postIdea } from "../support/breakout.js";
+import { createTopic, openBreakout, openRanking, postIdea, readNode } from "../support/breakout.js";
 import { issueCorrigendum } from "../support/corrigenda.js";
 import { amendmentOf, delegationIdOf } from "../support/drafting.js";
 import { itForAll } from "../support/for-all.js";
-import { expectSuccess, readNode } from "../support/presentation.js";
+import { expectSuccess } from "../support/presentation.js";
 import { publishedSchema } from "../support/published-schema.js";
 import { random } from "../support/seed.js";
 import { useServer } from "../support/server.js";

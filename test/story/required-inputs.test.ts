@@ -4,7 +4,7 @@ import { isRequiredInputField } from "graphql";
 import { recordOf } from "../support/drafting.js";
 import { downloadRows } from "../support/files.js";
 import { newSecret, visitor } from "../support/joining.js";
-import { readNode } from "../support/presentation.js";
+import { readNode } from "../support/breakout.js";
 import { publishedSchema } from "../support/published-schema.js";
 import { useServer } from "../support/server.js";
 import { attendedAt } from "../support/split.js";
@@ -127,14 +127,16 @@ it("plays from an empty server to published conclusions, with a split, an amendm
     expect(await attendedAt(chair, { roundTableId: africa.roundTable.id })).toBe("KE NG ZM");
     expect(await attendedAt(chair, { roundTableId })).toBe("FR KE NG ZM");
     expect((await recordOf(chair, roundTableId)).join(" ")).toContain("4 of 5 member delegations attended.");
-    const [columns, ...rows] = await downloadRows(chair, `/files/priorities/${agendaItemId}/en.csv`);
-    const cells = (row) => ["topic", "rank", "count"].map((name) => row[columns.indexOf(name)]);
+    expect(await downloadRows(chair, "priorities", agendaItemId)).toMatchObject([
+      { topic: "Scanners", rank: "1", count: "2" },
+      { topic: "Money", rank: "", count: "0" },
+    ]);
     expect(rows.map(cells)).toEqual([
       ["Scanners", "1", "2"],
       ["Money", "", "0"],
     ]);
     const { data } = await chair.send(`{ recount(conferenceId: "${conferenceId}") { decisionCount isConsistent } }`);
     expect(data.recount).toEqual({ decisionCount: 3, isConsistent: true });
-    await verifiedTrail(server, conferenceId);
+    expect((await verifiedTrail(server, conferenceId)).findings).toEqual([]);
   });
 });

@@ -47,7 +47,9 @@ export async function forward(
 
 /** Returns the input that forwards a text to the first open item of the plenary. */
 export async function toFirstItem(client: Client, recommendationId: string) {
-  const { data } = await client.run("ForwardingTargets", { recommendationId });
+  const { data } = await client.send(
+    `{ recommendation(id: "${recommendationId}") { forwardingTargets { agendaItemId } } }`,
+  );
   return { recommendationId, agendaItemId: data.recommendation?.forwardingTargets?.[0]?.agendaItemId };
 }
 
