@@ -3,7 +3,7 @@ import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { type DelegationIds, delegationsOf } from "../support/delegations.js";
 import { eventsDuring } from "../support/events.js";
-import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
+import { nextCall, openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { withRoundTableLocked } from "../support/round-table-lock.js";
 import { useServer } from "../support/server.js";
 
@@ -40,7 +40,7 @@ const vote = (country: Country, choice = "FOR") => head(country).execute("CastVo
 
 /** Calls the next delegation. Returns the country that was called last, or the code of the error. */
 async function callNext(more: object = {}): Promise<string> {
-  const answer = await chair.mutate("callNextDelegation", { ballotId, ...more }, CALLS);
+  const answer = await chair.mutate("callNextDelegation", { ...(await nextCall(chair, ballotId)), ...more }, CALLS);
   return answer.code ?? answer.ballot.calledDelegations.at(-1)?.delegation.country.code.toLowerCase() ?? "nobody";
 }
 
@@ -77,7 +77,7 @@ describe("an absent delegation in a roll-call vote", () => {
     expect(await vote("ng")).toMatchObject({ code: "NOT_CALLED" });
     expect(await vote("ug")).toMatchObject({ __typename: "CastVoteSuccess" });
     expect([await callAndVote(), await callAndVote(), await callAndVote()]).toEqual(["tz", "zm", "ng"]);
-    expect(await chair.mutate("callNextDelegation", { ballotId })).toMatchObject({
+    expect(await chair.mutate("callNextDelegation", await nextCall(chair, ballotId))).toMatchObject({
       code: "INVALID_STATE",
       message: expect.stringContaining("Absent without a vote: 1."),
     });

@@ -598,7 +598,7 @@ describe("a ballot of another round table", () => {
     for (const [name, input] of [
       ["lockBallot", { ballotId }],
       ["objectToConsensus", { ballotId }],
-      ["callNextDelegation", { ballotId }],
+      ["callNextDelegation", { ballotId, lastCall: 0 }],
       ["recordVoteIntention", { ballotId, choice: "FOR" }],
       ["proposeAnnulment", { ballotId, reason: "x" }],
       ["confirmAnnulment", { ballotId }],

@@ -40,13 +40,15 @@ describe("the figures of a consultation", () => {
     const { consultationId, as } = await importConsultation(server, KNOWN_ANSWERS);
     const revealing = JSON.stringify([{ regionId: null, bureauCount: 5 }]);
     await server.sql("UPDATE theme SET groups = $2 WHERE consultation_id = $1", [consultationId, revealing]);
-    await expectSuccess((await as("secretariat")).mutate("publishThemes", { consultationId, expectedVersion: 1 }));
+    await expectSuccess(
+      (await as("secretariat")).mutate("publishThemes", { consultationId, expectedVersion: 1, figures: "REGIONS" }),
+    );
     expect(await summary(await as("head-fr"), consultationId)).toEqual(REGIONS);
   });
 
   it.each([
-    ["TOTALS", TOTALS, "REGIONS"],
-    [undefined, REGIONS, "TOTALS"],
+    [undefined, TOTALS, "REGIONS"],
+    ["REGIONS", REGIONS, "TOTALS"],
   ])(
     "are published once as %s, and the secretariat keeps its exact view and file",
     async (figures, expected, other) => {

@@ -42,7 +42,7 @@ const nodeOf = async (client: Client, id: string) =>
 
 it("corrects paragraphs and titles of one language at a time, and leaves the adopted words as they are", async () => {
   const id = await adopted();
-  const stored = "title fr: title(locale: FR) versions { hash paragraphsHash texts { text } languages { title } }";
+  const stored = "versions { hash paragraphsHash texts { text } languages { title } }";
   const before = await recommendationOf(zambia, id, stored);
   const first = await issueCorrigendum(secretariat, chair, id, { ...MONTHS, title: "Les réponses", reason: "Misread" });
   await issueCorrigendum(chair, secretariat, id, { words: ["every", "each"], title: "Answers" });
@@ -55,10 +55,11 @@ it("corrects paragraphs and titles of one language at a time, and leaves the ado
   const shown = await recommendationOf(
     zambia,
     id,
-    `correctedTitle fr: correctedTitle(locale: FR) es: correctedTitle(locale: ES) currentVersion { languages { correctedTitle } }
+    `title text(locale: FR) fr: title(locale: FR) es: title(locale: ES) currentVersion { languages { correctedTitle } }
      corrigenda { number locale reason proposedBy changes { paragraphNumber pieces { op text } } }`,
   );
-  expect(shown).toMatchObject({ correctedTitle: "Answers", fr: "Les réponses", es: "Respuestas" });
+  expect(shown).toMatchObject({ title: "Answers", fr: "Les réponses", es: "Respuestas" });
+  expect(shown.text).toBe(`Prie une réponse dans les trois mois ;\n\n${FRENCH[1]}`);
   expect(shown.currentVersion.languages).toContainEqual({ correctedTitle: "Les réponses" });
   expect(shown.corrigenda).toMatchObject([
     {

@@ -48,7 +48,7 @@ describe("the report of a breakout", () => {
     const columns = ["record", "topic", "rank", "priority_count", "text", "delegation", "support_count", "supporters"];
     expect(cells(rows.slice(1), ...columns)).toEqual([
       "RANK/Training/1/1////",
-      "RANK/Money/2/0////",
+      "RANK/Money//0////",
       "TOPIC/Training//////",
       "IDEA/Training///Too few courses/Zambia/1/Kenya",
       "IDEA/Training///A lack of trainers/Zambia/0/",

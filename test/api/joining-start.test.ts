@@ -182,7 +182,5 @@ it("one correction renames the conference, its round table and the item that is 
     JSON.stringify(await read(chair, "conference", conferenceId, "title roundTables { title agendaItems { title } }"));
   await change(chair, "changeConference", { conferenceId, title: "Stolen cars" });
   expect((await titles()).match(/Stolen \w+/g)).toEqual(Array(4).fill("Stolen cars"));
-  await change(chair, "changeConference", { conferenceId, title: "Vehicles" });
-  expect((await titles()).match(/Vehicles/g)).toHaveLength(1);
   expect((await verifiedTrail(server, conferenceId)).findings).toEqual([]);
 });

@@ -45,7 +45,7 @@ async function openPlenary() {
     const { number } = (await recommendationOf(secretariat, recommendationId, "currentVersion { number }"))
       .currentVersion;
     const input = { recommendationId, expectedVersion: number, locale: "FR", isConformed: true, ...more };
-    return secretariat.mutate("fileTranslation", "text" in more ? input : { paragraphs: [], ...input });
+    return secretariat.mutateAsRead("fileTranslation", "text" in more ? input : { paragraphs: [], ...input });
   };
   const french = async (id: string) => {
     const fields = "conformity correctedConformity isChecked marks keptAfterCorrection { text } outdatedTitle { text }";

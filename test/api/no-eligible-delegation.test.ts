@@ -40,7 +40,7 @@ describe("a round table in which no delegation may vote", () => {
     expect(await table.textState()).toBe("PROPOSED");
   });
 
-  it("names the pending credentials to the chair, and opens once one of them is accepted", async () => {
+  it("names the pending credentials to the chair, and opens once a quorum of them is accepted", async () => {
     const table = await sitting();
     const input = { recommendationId: table.recommendationId };
     await table.setAll("credentials = CASE country_code WHEN 'NG' THEN 'REJECTED' ELSE 'PENDING' END");
@@ -53,7 +53,10 @@ describe("a round table in which no delegation may vote", () => {
     expect(objects).toHaveLength(2);
     const outsider = await table.conference.as("head-ca");
     expect(await outsider.mutate("openBallot", input)).toMatchObject({ code: "NOT_FOUND" });
-    await table.secretariat.mutate("acceptCredentials", { delegationIds: [objects[0].id], reason: "In order." });
+    await table.secretariat.mutate("acceptCredentials", {
+      delegationIds: objects.map(({ id }) => id),
+      reason: "In order.",
+    });
     await openBallot(table);
   });
 
@@ -74,7 +77,7 @@ describe("a ballot that an earlier release opened without an eligible delegation
     server.sql(`DO $$ BEGIN
       SET LOCAL session_replication_role = replica;
       DELETE FROM ballot_eligibility WHERE ballot_id = '${ballotId}';
-      UPDATE decision SET eligible = 0, roll_hash = NULL, proof_hash = NULL WHERE ballot_id = '${ballotId}';
+      UPDATE decision SET eligible = 0, counting_version = 2, roll_hash = NULL, proof_hash = NULL WHERE ballot_id = '${ballotId}';
     END $$`);
 
   it("cannot be closed, but cancelled", async () => {

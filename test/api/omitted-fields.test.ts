@@ -197,9 +197,10 @@ const CASES = {
   },
   setAgendaItemSources: async () => {
     const consultationId = await openConsultation(secretariat, conferenceId);
-    await submitAnswer(await world.conference.as("head-ke"), consultationId);
+    const countries = ["zm", "ke", "ng", "ca", "us"];
+    for (const country of countries) await submitAnswer(await world.conference.as(`head-${country}`), consultationId);
     await change(secretariat, "closeConsultation", { consultationId });
-    const themes = [{ title: "Training", delegationIds: [world.idOf("ke")] }];
+    const themes = [{ title: "Training", delegationIds: countries.map(world.idOf) }];
     const filing = { consultationId, expectedVersion: 1, themes };
     const { consultation } = await change(secretariat, "fileThemes", filing, "consultation { themes { id } }");
     await change(secretariat, "publishThemes", { consultationId, expectedVersion: 2 });

@@ -28,7 +28,7 @@ const versionOf = async (id: string): Promise<number> =>
 
 async function translate(recommendationId: string, title: string, text: string, locale = "FR"): Promise<void> {
   const input = { recommendationId, expectedVersion: await versionOf(recommendationId), locale, title, text };
-  await expectSuccess(secretariat.mutate("fileTranslation", { ...input, isConformed: true }));
+  await expectSuccess(secretariat.mutateAsRead("fileTranslation", { ...input, isConformed: true }));
 }
 
 async function revise(recommendationId: string, title: string, text: string): Promise<void> {
@@ -101,7 +101,7 @@ it("include those that an editorial correction has kept, until somebody rewords 
   expect(await kept()).toEqual(["Asks", "nine", "reply"]);
   const text = `${REPLY}\n\nDemande une réponse.`;
   const draft = { recommendationId: id, expectedVersion: 5, locale: "FR", text, isConformed: false };
-  await expectSuccess(secretariat.mutate("fileTranslation", draft));
+  await expectSuccess(secretariat.mutateAsRead("fileTranslation", draft));
   expect(await kept()).toEqual(["Asks", "nine"]);
   await translate(id, "Réponses", text);
   expect(await kept()).toEqual([]);

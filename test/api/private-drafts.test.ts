@@ -101,7 +101,7 @@ describe("a private draft", () => {
 
   it("takes another language, as a new version, and is proposed in it", async () => {
     const [head] = [...africa.heads.values()] as [Client];
-    const input = { agendaItemId: africa.agendaItemId, title: "Frontières", text: "Invite les pays." };
+    const input = { agendaItemId: africa.agendaItemId, title: "Frontières", text: "Invite les pays.", locale: "EN" };
     const { draft } = await head.mutate("createPrivateDraft", input, "draft { id }");
     const revise = (more: object) =>
       head.mutate("revisePrivateDraft", { draftId: draft.id, baseVersion: 1, ...more }, "draft { version locale }");

@@ -113,7 +113,7 @@ it("names no delegation for a text of the chair or a disowned one, and the origi
   );
 });
 
-it("calls a failed consensus so, and keeps its outcome for programs", async () => {
+it("calls a failed consensus so, also for programs", async () => {
   const room = await openRoom();
   const { chair, heads, roundTableId } = room;
   const recommendationId = await room.propose("ZM", "Ports");
@@ -123,7 +123,7 @@ it("calls a failed consensus so, and keeps its outcome for programs", async () =
     await change(heads["PE"]!, "objectToConsensus", { ballotId });
     await change(chair, "declareDecision", { ballotId });
     expect(await linesOf(chair, "ballot-result", ballotId)).toContain("No consensus. Objections: 1.");
-    expect((await downloadRows(chair, "ballot-result", ballotId))[0].outcome).toBe("NOT_ADOPTED");
+    expect((await downloadRows(chair, "ballot-result", ballotId))[0].outcome).toBe("NO_CONSENSUS");
     if ("amendmentId" in subject) await change(heads["KE"]!, "withdrawAmendment", { amendmentId });
   }
   const decisions = (await recordOf(chair, roundTableId)).filter((text) => text.startsWith("Decision"));

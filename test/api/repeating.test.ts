@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { beforeAll, describe, expect, it } from "@jest/globals";
+import { asRead } from "../support/as-read.js";
 import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { eventually } from "../support/eventually.js";
@@ -24,7 +25,7 @@ it("each step of a sitting succeeds twice at once, and again after the close wit
   const send = async (by: Client, names: string, creates?: string, changes: object = {}): Promise<void> => {
     for (const name of names.split(" ")) {
       const input = { ...validInput(name, ids), ...changes };
-      const result = await repeater.mutate(by, name, input, creates && `${creates} { id }`);
+      const result = await asRead(input, (sent) => repeater.mutate(by, name, sent, creates && `${creates} { id }`));
       expect([name, result.message]).toEqual([name, undefined]);
       if (creates) ids[`${creates}Id`] = result[creates].id;
     }

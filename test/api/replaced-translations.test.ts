@@ -25,7 +25,7 @@ beforeAll(async () => {
 const MENDED = [FRENCH[0]!.replace("six", "trois"), FRENCH[1]!];
 
 const file = (recommendationId: string, more: object = {}, sender = secretariat!) =>
-  sender.mutate(
+  sender.mutateAsRead(
     "fileTranslation",
     { recommendationId, expectedVersion: 1, locale: "FR", text: MENDED.join("\n\n"), isConformed: false, ...more },
     "recommendation { currentVersion { number } }",

@@ -122,6 +122,7 @@ it("a replaced translation is no change of a text", async () => {
   const input = { recommendationId: (await texts())[1].id, expectedVersion: 1, locale: "FR", isConformed: true };
   await change(chair, "fileTranslation", { ...input, text: "Recomande de former." });
   await change(chair, "fileTranslation", {
+    expectedText: "Recomande de former.",
     ...input,
     text: "Recommande de former.",
     isConformed: false,

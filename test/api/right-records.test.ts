@@ -1,7 +1,7 @@
 /** Who counts as present, and what a call means that leaves its options out. */
 import { describe, expect, it } from "@jest/globals";
 import { openBreakout, postIdea } from "../support/breakout.js";
-import { delegationIdOf, recordOf } from "../support/drafting.js";
+import { delegationIdOf } from "../support/drafting.js";
 import { eventually } from "../support/eventually.js";
 import { useServer } from "../support/server.js";
 import { attendedAt, backdateCheckIns, openMeeting, presentAt, proposeText } from "../support/split.js";
@@ -34,9 +34,8 @@ it("no consensus is asked of delegations that could not object, and the refusal 
   expect(await quorum()).toEqual({ isMet: true, presentCount: 3, withoutVoteCount: 1, baseCount: 5 });
   const ballotId = (await change(chair, "openBallot", asking, "ballot { id }")).ballot.id;
   for (const step of ["closeBallot", "declareDecision"]) await change(chair, step, { ballotId });
-  expect((await recordOf(chair, roundTableId)).join(" ")).toContain("3 of 5 delegations");
-  expect(await read(chair, "ballot", ballotId, "decision { recount { isConsistent } }")).toEqual({
-    decision: { recount: { isConsistent: true } },
+  expect(await read(chair, "ballot", ballotId, "decision { presentCountAtClose recount { isConsistent } }")).toEqual({
+    decision: { presentCountAtClose: 3, recount: { isConsistent: true } },
   });
 });
 

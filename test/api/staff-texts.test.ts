@@ -64,7 +64,7 @@ describe("a chair's text", () => {
       expect(await act(zambia, mutation, text, more)).toMatchObject({ reason: "STAFF_ONLY" });
       await expectSuccess(act(client, mutation, text, more));
     }
-    const { recommendation } = await act(africa.chair, "takeUpRecommendation", text);
+    const { recommendation } = await act(africa.chair, "takeUpRecommendation", text, { expectedVersion: 2 });
     expect(recommendation).toMatchObject({ state: "PROPOSED", isChairsText: true, sponsors: [] });
     expect(await act(zambia, "sponsorRecommendation", text)).toMatchObject({ reason: "CHAIRS_TEXT" });
     expect(await record("FR")).toContain(`texte de la présidence ${text.symbol}`);

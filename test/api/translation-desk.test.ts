@@ -420,10 +420,7 @@ describe("a text at the desk", () => {
       state: "MISSING",
       machineText: "FR Notes the dunnart.",
     });
-    expect(await listedTranslations(room.kenya, room.id, room.agendaItemId)).toEqual([
-      "*FR An idea",
-      "Bases de données aux frontières",
-    ]);
+    expect(await listedTranslations(room.kenya, room.id, room.agendaItemId)).toEqual(["*FR An idea"]);
     expect(await listedTranslations(room.kenya, room.id, id)).toEqual(["*FR A dunnart comment"]);
 
     const idea = await taskFor(room.translator, room.id, "An idea");

@@ -1,5 +1,5 @@
 /** Each step that rests on words is sent after somebody has changed them: without its guard, with an old one, and with the right one. */
-import { beforeAll, expect, it } from "@jest/globals";
+import { beforeEach, expect, it } from "@jest/globals";
 import { createTopic, openBreakout, openRanking, postIdea, readNode } from "../support/breakout.js";
 import { issueCorrigendum } from "../support/corrigenda.js";
 import { amendmentOf, delegationIdOf } from "../support/drafting.js";
@@ -9,21 +9,24 @@ import { publishedSchema } from "../support/published-schema.js";
 import { random } from "../support/seed.js";
 import { useServer } from "../support/server.js";
 import { declare, openMeeting, voteFor } from "../support/split.js";
-import { change, read, signInAs } from "../support/structure.js";
+import { buildStructure, change, read, signInAs } from "../support/structure.js";
 import { recommendationOf } from "../support/texts.js";
 import { taskFor } from "../support/translation-desk.js";
 
 const server = useServer();
-let meeting, chair, colleague, zambia, kenya, nigeria, agendaItemId, breakoutId;
-beforeAll(async () => {
+let meeting, chair, colleague, zambia, adviser, kenya, nigeria, agendaItemId, breakoutId;
+beforeEach(async () => {
   meeting = await openMeeting(server, "ZM KE NG", { workingLanguages: ["EN", "FR"] });
   ({ chair, agendaItemId } = meeting);
   ({ ZM: zambia, KE: kenya, NG: nigeria } = meeting.heads);
   await change(chair, "takeUpAgendaItem", { agendaItemId });
   breakoutId = await openBreakout(chair, agendaItemId);
-  const staff = { conferenceId: meeting.conferenceId, name: "Bo", isSecretariat: true, isCredentialsOfficer: true };
+  const staff = { conferenceId: meeting.conferenceId, name: "Bo", isSecretariat: true };
   const { participation } = await change(chair, "addStaff", staff, "participation { id }");
   colleague = await signInAs(server, chair, participation.id);
+  const second = { delegationId: await delegationIdOf(zambia), name: "Cy", function: "ALTERNATE" };
+  const { delegate } = await change(chair, "addDelegate", second, "delegate { participation { id } }");
+  adviser = await signInAs(server, chair, delegate.participation.id);
 });
 
 let count = 0;
@@ -92,11 +95,9 @@ function lastValue(input, guard, first, next, send) {
 const after = (values) => (value) => values[values.indexOf(value) + 1];
 const sent = (subject, by, more = {}, end?) => ({ ...subject, by, end, input: { ...subject.input, ...more } });
 
-const NEWCOMERS = ["GH", "SN"];
-
 const STEPS = {
   sponsorRecommendation: async () => sent(await text(), kenya),
-  proposeDraft: async () => sent(await text("draftRecommendation"), zambia),
+  proposeDraft: async () => sent(await text("draftRecommendation"), adviser),
   takeUpRecommendation: async () => {
     const subject = await text();
     return { ...sent(subject, kenya), settle: () => change(zambia, "withdrawRecommendation", subject.input) };
@@ -110,7 +111,13 @@ const STEPS = {
   agreeAmendment: async () => sent(await amendment(), chair),
   acceptAmendment: async () => sent(await amendment(), zambia),
   takePosition: async () => sent(await amendment(), zambia, { stance: "SUPPORT" }),
-  fileAmendmentTranslation: async () => sent(await amendment(), chair, { locale: "FR", text: "Demande un rapport." }),
+  fileAmendmentTranslation: async () => {
+    const subject = await amendment();
+    const { recommendationId } = subject;
+    const french = { locale: "FR", text: "Demande un rapport." };
+    await change(chair, "fileTranslation", { recommendationId, expectedVersion: 1, isConformed: true, ...french });
+    return sent(subject, chair, { ...french, text: "Demande une étude." });
+  },
   mergeRecommendations: async () => {
     const texts = [await text(), await text()];
     const recommendationIds = texts.map(({ input }) => input.recommendationId);
@@ -148,12 +155,13 @@ const STEPS = {
     );
   },
   decideCredentials: async () => {
-    const [head] = await meeting.join(NEWCOMERS.pop());
-    const input = { delegationId: await delegationIdOf(head), decision: "ACCEPTED", reason: "As examined." };
-    const decide = (decision) => asRead(colleague, "decideCredentials", { ...input, decision });
+    const { conference, idOf } = await buildStructure(server, { credentialsOfficer: true });
+    const officer = await conference.as("officer");
+    const input = { delegationId: idOf("ke"), decision: "PROVISIONAL", reason: "As examined." };
+    const decide = (decision) => asRead(officer, "decideCredentials", { ...input, decision });
     const next = after(["ACCEPTED", "PROVISIONAL", "REJECTED"]);
     const subject = lastValue(input, "expectedCredentials", "ACCEPTED", next, decide);
-    return { ...sent(subject, colleague), unchanged: { decision: "PROVISIONAL" } };
+    return { ...sent(subject, officer, { decision: "ACCEPTED" }), unchanged: input };
   },
   proposeCorrigendum: async () => {
     const { recommendationId } = (await text()).input;
@@ -259,18 +267,16 @@ itForAll(
 it("a colleague's preamble is published only by who has read it", async () => {
   const { conferenceId } = meeting;
   const read = async () => {
-    const { data } = await chair.run("ConclusionsDocument", { conferenceId });
-    return { expectedVersion: data.conference.conclusionsDocument?.version ?? 0 };
+    const { conclusionsDocument } = await readNode(
+      chair,
+      conferenceId,
+      "Conference",
+      "conclusionsDocument { version }",
+    );
+    return { expectedVersion: conclusionsDocument?.version ?? 0 };
   };
-  const { agendaItems } = await readNode(
-    chair,
-    meeting.roundTableId,
-    "RoundTable",
-    "agendaItems { recommendations { id state } }",
-  );
-  const recommendationIds = agendaItems[0].recommendations.flatMap(({ id, state }) => (state === "ENDORSED" ? id : []));
   const arrange = async (client) => {
-    const draft = { conferenceId, recommendationIds, preamble: [{ locale: "EN", text: words() }] };
+    const draft = { conferenceId, recommendationIds: [], preamble: [{ locale: "EN", text: words() }] };
     await change(client, "arrangeConclusions", { ...draft, ...(await read()) });
   };
   await arrange(chair);

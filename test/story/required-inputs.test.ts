@@ -127,7 +127,7 @@ it("plays from an empty server to published conclusions, with a split, an amendm
     expect(await attendedAt(chair, { roundTableId: africa.roundTable.id })).toBe("KE NG ZM");
     expect(await attendedAt(chair, { roundTableId })).toBe("FR KE NG ZM");
     expect((await recordOf(chair, roundTableId)).join(" ")).toContain("4 of 5 member delegations attended.");
-    expect(await downloadRows(chair, "priorities", agendaItemId)).toMatchObject([
+    expect(await downloadRows(chair, "priorities", roundTableId)).toMatchObject([
       { topic: "Scanners", rank: "1", count: "2" },
       { topic: "Money", rank: "", count: "0" },
     ]);

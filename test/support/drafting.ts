@@ -55,7 +55,7 @@ export async function amendmentOf(client: Client, id: string, fields: string): P
 
 /** Returns the id of the ballot that records the agreement. */
 export async function agree(chair: Client, amendmentId: string): Promise<string> {
-  return (await expectSuccess(chair.mutate("agreeAmendment", { amendmentId }, "ballot { id }"))).ballot.id;
+  return (await expectSuccess(chair.mutateAsRead("agreeAmendment", { amendmentId }, "ballot { id }"))).ballot.id;
 }
 
 export async function delegationIdOf(head: Client): Promise<string> {

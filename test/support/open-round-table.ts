@@ -45,6 +45,12 @@ export async function openBallot(roundTable: OpenRoundTable, terms: object = {})
   return result.ballot.id as string;
 }
 
+/** Returns the input of `callNextDelegation` for a chair who has seen all calls. */
+export async function nextCall(chair: Client, ballotId: string) {
+  const { data } = await chair.send(`{ ballot(id: "${ballotId}") { calledDelegations { number } } }`);
+  return { ballotId, lastCall: data.ballot.calledDelegations.length };
+}
+
 /**
  * Subscribes to the events of a round table. The subscription starts at the current position, so it misses no event
  * even if it starts slowly. `selection` is selected on each event.

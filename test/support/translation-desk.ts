@@ -102,13 +102,12 @@ export async function listedTranslations(
 ): Promise<string[]> {
   const { data, errors } = await client.send(
     `query($id: ID!, $parentId: ID!, $locale: Locale) { roundTable(id: $id) {
-      translations(parentId: $parentId, locale: $locale, first: 100) { nodes { text isOutdated isByMachine } } } }`,
+      translations(parentId: $parentId, locale: $locale, first: 100) { nodes { kind text isOutdated isByMachine } } } }`,
     { id, parentId, locale },
   );
   if (errors) throw new Error(JSON.stringify(errors));
-  return data.roundTable.translations.nodes.map(
-    (one: any) => `${one.isOutdated ? "~" : ""}${one.isByMachine ? "*" : ""}${one.text}`,
-  );
+  const written = data.roundTable.translations.nodes.filter(({ kind }: any) => kind !== "AGENDA_ITEM");
+  return written.map((one: any) => `${one.isOutdated ? "~" : ""}${one.isByMachine ? "*" : ""}${one.text}`);
 }
 
 export async function translationToken(

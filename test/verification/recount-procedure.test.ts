@@ -5,7 +5,7 @@ import { WRITTEN_LATE } from "../../src/verification/recount/checks.js";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { delegationsOf } from "../support/delegations.js";
 import { recountAfter } from "../support/recount.js";
-import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
+import { nextCall, openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { rulesWith } from "../support/rules.js";
 import { useServer } from "../support/server.js";
 
@@ -81,11 +81,11 @@ describe("the recount of a roll-call vote", () => {
     await head(roundTable, "ng").mutate("checkOut", { roundTableId: roundTable.id });
     // The order of the calls is Ghana, Kenya, Nigeria, Zambia. Nigeria is absent.
     ballotId = await openBallot(roundTable, { mode: "ROLL_CALL", firstCalledId: delegations.get("gh")!.id });
-    await chair.mutate("callNextDelegation", { ballotId });
+    await chair.mutate("callNextDelegation", await nextCall(chair, ballotId));
     const { delegateId } = delegations.get("gh")!.delegates.get("head")!;
     const { readIn } = await chair.mutate("proposeReadIn", { ballotId, delegateId, choice: "FOR" }, "readIn { id }");
     for (const country of ["ke", "zm"]) {
-      await chair.mutate("callNextDelegation", { ballotId });
+      await chair.mutate("callNextDelegation", await nextCall(chair, ballotId));
       await head(roundTable, country).execute("CastVote", { ballotId, choice: "FOR" });
     }
     await (await conference.as("secretariat")).mutate("confirmReadIn", { readInId: readIn.id });

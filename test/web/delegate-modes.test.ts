@@ -108,7 +108,7 @@ describeInBrowser("the delegate page: secret ballots, consensus and roll-call vo
     const id = await openBallot({ mode: "ROLL_CALL", firstCalledId: first });
     await page.getByText("you vote when your delegation is called", { exact: false }).waitFor();
     await expectCount(page.locator(".choice"), 0);
-    const called = await roundTable.chair.mutate("callNextDelegation", { ballotId: id });
+    const called = await roundTable.chair.mutate("callNextDelegation", { ballotId: id, lastCall: 0 });
     expect(called.__typename).toBe("CallNextDelegationSuccess");
     await page.getByText("You are being called. Vote now.").waitFor();
     await choose(page, "ABSTAIN");
@@ -131,10 +131,10 @@ describeInBrowser("the delegate page: secret ballots, consensus and roll-call vo
     for (const delegate of delegates) await delegate.mutate("checkOut", { roundTableId: roundTable.id });
     const id = await openBallot({ mode: "ROLL_CALL", firstCalledId: first });
     await page.locator(".ballot").filter({ hasText: "Your delegation is not checked in." }).waitFor();
-    await roundTable.chair.mutate("callNextDelegation", { ballotId: id });
+    await roundTable.chair.mutate("callNextDelegation", { ballotId: id, lastCall: 0 });
     await page.getByRole("button", { name: "Check in", exact: true }).click();
     await page.getByText("you vote when your delegation is called", { exact: false }).waitFor();
-    await roundTable.chair.mutate("callNextDelegation", { ballotId: id, delegationId: first });
+    await roundTable.chair.mutate("callNextDelegation", { ballotId: id, lastCall: 1, delegationId: first });
     await page.getByText("You are being called. Vote now.").waitFor();
   });
 

@@ -177,12 +177,12 @@ describeInBrowser("the hall screen", () => {
     const text = plenary.items[3]!.texts[0]!;
     const rollCall = await plenary.openBallot(text, { mode: "ROLL_CALL", firstCalledId: plenary.delegations["FR"] });
     await expectText(page, /The roll call is about to begin/);
-    await plenary.mutateAsChair("callNextDelegation", { ballotId: rollCall });
+    await plenary.mutateAsChair("callNextDelegation", { ballotId: rollCall, lastCall: 0 });
     await expectText(page, /Called: 1 of 194[^]*France/);
     // Gabon comes next, but is absent.
     const gabon = { delegationId: plenary.delegations["GA"], isPresent: false };
     await plenary.mutateAsChair("callAttendance", { roundTableId: plenary.id, entries: [gabon] });
-    await plenary.mutateAsChair("callNextDelegation", { ballotId: rollCall });
+    await plenary.mutateAsChair("callNextDelegation", { ballotId: rollCall, lastCall: 1 });
     await expectText(page, /Called: 2 of 194 · Absent: Gabon/);
     await plenary.mutateAsChair("cancelBallot", { ballotId: rollCall, reason: "tried" });
     const consensus = await plenary.openBallot(text, { mode: "CONSENSUS", majority: "CONSENSUS" });
