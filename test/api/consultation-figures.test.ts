@@ -67,7 +67,7 @@ describe("the figures of a consultation", () => {
         "Databases: 6, AFRICA 3, AMERICAS 3",
         "A rare wish: 1, AMERICAS 1",
       ]);
-      expect(await summary(secretariat, consultationId, `results(publishedAs: ${figures ?? "REGIONS"})`)).toEqual(
+      expect(await summary(secretariat, consultationId, `results(publishedAs: ${figures ?? "TOTALS"})`)).toEqual(
         expected,
       );
       const { token } = await secretariat.mutate("createApiToken", { conferenceId, name: "Results board" }, "token");
@@ -91,11 +91,11 @@ describe("the figures of a consultation", () => {
       expect(published.map(({ record }: any) => record)).toEqual(expect.arrayContaining(["TOTAL", "THEME"]));
       for (const reader of [secretariat, head, program])
         expect(await downloadRows(reader, "consultation", consultationId)).toEqual(published);
-      expect(await read(head, consultationId, "publishedFigures")).toEqual({ publishedFigures: figures ?? "REGIONS" });
+      expect(await read(head, consultationId, "publishedFigures")).toEqual({ publishedFigures: figures ?? "TOTALS" });
       const events = await server.sql("SELECT body::text AS event FROM live_event WHERE strpos(body::text, $1) > 0", [
         consultationId,
       ]);
-      expect(events).toEqual([{ event: expect.stringContaining(figures ?? "REGIONS") }]);
+      expect(events).toEqual([{ event: expect.stringContaining(figures ?? "TOTALS") }]);
     },
   );
 

@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { getNamedType, type GraphQLObjectType, isObjectType } from "graphql";
 import { exampleInput } from "../../../clients/playground/inputs.mjs";
+import { asRead } from "../as-read.js";
 import type { Client } from "../client.js";
 import type { TestConference } from "../conference.js";
 import { delegationsOf } from "../delegations.js";
@@ -65,10 +66,10 @@ export class Player {
 
   /** Throws if the server takes the step from nobody, or refuses its repetition. */
   async play({ name, input, by, then = {} }: Step): Promise<void> {
-    const values = await this.inputFor(name, input);
+    let values = await this.inputFor(name, input);
     const refusals: string[] = [];
     for (const sender of by ? [this.senders[by]!] : Object.values(this.senders)) {
-      let result = await sender.mutate(name, values, selectionFor(name));
+      let result = await asRead(values, (sent) => sender.mutate(name, (values = sent), selectionFor(name)));
       for (let version = 0; result.code === "STALE_VERSION" && version < MAX_VERSION; version += 1)
         result = await sender.mutate(name, Object.assign(values, { expectedVersion: version }), selectionFor(name));
       if (result.code) {
