@@ -1,12 +1,13 @@
 import { expect, it } from "@jest/globals";
 import { runCommand } from "../support/command.js";
+import { openConsultation } from "../support/consultation.js";
 import { openRoundTable } from "../support/open-round-table.js";
 import { adopt } from "../support/plenary.js";
 import { useServer } from "../support/server.js";
 import { buildStructure, change, read } from "../support/structure.js";
 
 const server = useServer();
-const WARNING = expect.stringMatching(/^Warning: the conclusions of \S+ are not published/);
+const refusal = (nextCall: string) => ({ code: 1, err: expect.stringContaining(nextCall) });
 
 async function arrange() {
   const { conference, conferenceId, secretariat } = await buildStructure(server, { series: "FINAL" });
@@ -22,11 +23,11 @@ async function arrange() {
   };
 }
 
-it("a dry run of close-trail warns from the plenary's first adoption until the publication, and closes nothing", async () => {
+it("close-trail is refused from the plenary's first adoption until the publication, and a dry run closes nothing", async () => {
   const { conferenceId, secretariat, plenary, closeTrail, isClosed } = await arrange();
   expect(await closeTrail("--dry-run")).toMatchObject({ code: 0, err: "" });
   await adopt(plenary);
-  expect(await closeTrail("--dry-run")).toMatchObject({ code: 0, err: WARNING });
+  expect(await closeTrail()).toMatchObject(refusal("publishConclusions"));
   const recommendationIds = [plenary.recommendationId];
   await change(secretariat, "arrangeConclusions", {
     conferenceId,
@@ -39,10 +40,12 @@ it("a dry run of close-trail warns from the plenary's first adoption until the p
   expect(await isClosed()).toBe(false);
 });
 
-it("close-trail warns of unpublished conclusions, and closes the audit trail", async () => {
-  const { plenary, closeTrail, isClosed } = await arrange();
-  await adopt(plenary);
-  expect(await closeTrail()).toMatchObject({ code: 0, err: WARNING });
+it("close-trail waits for the close of a consultation", async () => {
+  const { conferenceId, secretariat, closeTrail, isClosed } = await arrange();
+  const consultationId = await openConsultation(secretariat, conferenceId);
+  expect(await closeTrail()).toMatchObject(refusal("closeConsultation"));
+  await change(secretariat, "closeConsultation", { consultationId });
+  expect(await closeTrail()).toMatchObject({ code: 0, err: "" });
   expect(await isClosed()).toBe(true);
   expect(await closeTrail("--dry-run")).toMatchObject({ code: 1, err: expect.stringContaining("was closed before") });
 });

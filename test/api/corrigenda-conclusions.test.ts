@@ -65,7 +65,8 @@ it("leaves the published words, their hashes and the numbered sentences of the r
 
 it("shows the corrected words in the conclusions and in the follow-up", async () => {
   const fields = "correctedTitle correctedParagraphs(locale: FR) { text } corrigenda { number }";
-  const found = await read(`conclusionsDocument { items { ${fields} } } followUp { conclusions { ${fields} } }`);
+  const plain = "correctedTitle: title correctedParagraphs: paragraphs(locale: FR) { text } corrigenda { number }";
+  const found = await read(`conclusionsDocument { items { ${fields} } } followUp { conclusions { ${plain} } }`);
   const expected = {
     correctedTitle: "Answers",
     correctedParagraphs: [{ text: expect.stringContaining("trois mois") }, {}],

@@ -133,10 +133,8 @@ it("follows a copy through a merge, and becomes a corrigendum of what the plenar
   await correct(id, { ...MONTHS, title: "Les réponses", reason: "Misread" });
   expect(await wordsOf(canada, recommendation.id, "FR")).toEqual(MENDED);
   expect(await wordsOf(canada, recommendation.id, "FR", "paragraphs")).toEqual(FRENCH);
-  expect(
-    await recommendationOf(canada, recommendation.id, "correctedTitle(locale: FR) corrigenda { number reason }"),
-  ).toEqual({
-    correctedTitle: "Both",
+  expect(await recommendationOf(canada, recommendation.id, "title(locale: FR) corrigenda { number reason }")).toEqual({
+    title: "Both",
     corrigenda: [{ number: 1, reason: "Misread" }],
   });
   expect([await missingIn(recommendation.id), await isTold(plenary.chair, recommendation.id)]).toEqual([[], false]);

@@ -24,7 +24,7 @@ beforeEach(async () => void (text = await proposeText(zambia, africa.agendaItemI
 afterEach(async () => expect((await verifiedTrail(server, conference.id)).findings).toEqual([]));
 
 const send = (client: Client, mutation: string, input: object, fields?: string) =>
-  expectSuccess(client.mutate(mutation, input, fields));
+  expectSuccess(client.mutateAsRead(mutation, input, fields));
 const erase = (textId: string) => secretariat.mutate("eraseText", { textId }, "record { kind subjectId }");
 const propose = async (client: Client, input: object): Promise<string> =>
   (

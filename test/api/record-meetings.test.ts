@@ -75,7 +75,7 @@ it("says when the plenary split and which regions met, with or without a result"
   const BACK = "The plenary split into regions …, and came together again ….";
 
   await step("another time limit is no further split, and a running one has no verdict", async () => {
-    await split(chair, agendaItemId, { minutes: 5 });
+    await change(chair, "changeSplit", { agendaItemId, minutes: 5 });
     expect(await splitsIn(chair, roundTableId)).toEqual([
       "The plenary split into regions …. Regions that met: Africa, Europe.",
     ]);

@@ -29,7 +29,7 @@ it.each(["docx", "pdf"])("answers a %s file with a text that can be proposed as 
   expect(notes.at(-1)).toMatchObject({ kind: "STRUCK_WORDS", typed: "six · ne pas", line: null });
   const { recommendation } = await desk.zambia.mutate(
     "proposeRecommendation",
-    { agendaItemId: desk.agendaItemId, title, text, corrections },
+    { agendaItemId: desk.agendaItemId, title, text, corrections, locale: "FR" },
     "recommendation { title currentVersion { paragraphs { kind level text } } }",
   );
   expect(recommendation.title).toBe("Bateaux et moteurs volés");

@@ -46,7 +46,8 @@ describe("the title of a text", () => {
   it("is filed with a translation, and cannot change once that is conformed", async () => {
     const secretariat = await conference.as("secretariat");
     const recommendationId = await propose();
-    const file = (more: object) => secretariat.mutate("fileTranslation", { recommendationId, ...french, ...more });
+    const file = (more: object) =>
+      secretariat.mutateAsRead("fileTranslation", { recommendationId, ...french, ...more });
     expect(await read(recommendationId)).toEqual(original);
     await file({ isConformed: false, title: "Un bureau" });
     expect(await read(recommendationId)).toEqual({ ...original, FR: "Un bureau" });

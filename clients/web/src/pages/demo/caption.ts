@@ -59,7 +59,7 @@ function merging({ recommendations }: Item): Merging | null {
 
 function endorsing({ recommendations }: Item): Endorsing | null {
   const texts = recommendations.map((text) => {
-    const onText = ballotsOf(text).filter(({ amendment }) => !amendment);
+    const onText = ballotsOf(text).filter(({ amendment, motion }) => !amendment && !motion);
     const isObjected = onText.some(({ decision }) => decision?.outcome === "NO_CONSENSUS");
     return {
       onText,
