@@ -208,7 +208,7 @@ async function requireNoOpenBallot(tx: EntityManager, conferenceId: string): Pro
   if (open) throw new CommandRefused(`A ballot is open at the round table ${open.code}. Close or cancel it first.`);
 }
 
-/** It would go on taking answers, and its results could never be published. */
+/** It would go on taking answers. Whether to publish the results of a closed one is the secretariat's choice. */
 async function requireNoOpenConsultation(tx: EntityManager, conferenceId: string): Promise<void> {
   const [open]: { title: string }[] = await tx.query(
     `SELECT title FROM consultation

@@ -48,7 +48,7 @@ const amended = (texts: Texts, ...changes: Texts[]): Texts =>
   ) as Texts;
 
 const file = (id: string, version: number, locale: string, paragraphs: object[], isConformed = true) =>
-  secretariat.mutate("fileTranslation", {
+  secretariat.mutateAsRead("fileTranslation", {
     recommendationId: id,
     expectedVersion: version,
     locale,
@@ -118,7 +118,7 @@ it.each([false, true])(
       EN: { conformity: "ORIGINAL" },
       ...Object.fromEntries(["FR", "ES", "AR"].map((locale) => [locale, { conformity: "DRAFT" }])),
     });
-    const open = () => plenary.chair.mutate("openBallot", { recommendationId: target.id }, "ballot { id }");
+    const open = () => plenary.chair.mutateAsRead("openBallot", { recommendationId: target.id }, "ballot { id }");
     expect(await open()).toMatchObject({ code: "LANGUAGE_GATE_CLOSED" });
     // The secretariat conforms the merged texts as they are.
     for (const locale of ["FR", "ES", "AR"]) await file(target.id, 3, locale, []);

@@ -207,7 +207,10 @@ describe("correctsAttendance", () => {
     await postIdea(heads.GH, africa.breakoutId, "We came late.");
     await bringBack(chair, agendaItemId);
     expect(await meeting.correct("GH")).toBe("OK");
-    expect([await attendedAt(chair, meeting), await attendedAt(chair, africa)]).toEqual(["KE NG TZ ZM", "GH KE NG ZM"]);
+    expect([await attendedAt(chair, meeting), await attendedAt(chair, africa)]).toEqual([
+      "KE NG TZ ZM",
+      "GH KE NG TZ ZM",
+    ]);
     expect((await recountAfter(server, conferenceId)).findings).toEqual([]);
   });
 });
@@ -284,8 +287,7 @@ describe("check-ins of earlier days", () => {
 
     const clearing = { roundTableId, entries: [] };
     await change(chair, "callAttendance", clearing);
-    // Zambia has posted an idea since, so it is only checked out.
-    expect(await meeting.state()).toEqual({ present: "NG UG", attended: "NG UG ZM" });
+    expect(await meeting.state()).toEqual({ present: "NG UG", attended: "" });
     await meeting.checkIn("ZM");
     expect(await earlyAt(chair, roundTableId)).toBe("");
     const { seats } = await read(chair, "roundTable", roundTableId, "seats { firstCheckedInAt }");
@@ -294,7 +296,7 @@ describe("check-ins of earlier days", () => {
     await meeting.open();
     await backdateCheckIns(server, roundTableId, 1);
     expect(await earlyAt(chair, roundTableId)).toBe("");
-    expect(await outcomeOf(chair, "callAttendance", clearing)).toBe("ROUND_TABLE_STATE");
+    expect(await meeting.state()).toEqual({ present: "NG UG ZM", attended: "NG UG ZM" });
   });
 
   it("do not come into the plenary through a region that a split opens and clears", async () => {

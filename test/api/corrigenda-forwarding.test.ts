@@ -108,7 +108,7 @@ it.each(["before", "after"])(
     const copyId = await toPlenary(id);
     if (when === "after") await correct(id, yearly);
     expect(await wordsOf(canada, copyId, "FR")).toEqual([FRENCH[0], null]);
-    expect(await plenary.chair.mutate("openBallot", { recommendationId: copyId })).toMatchObject({
+    expect(await plenary.chair.mutateAsRead("openBallot", { recommendationId: copyId })).toMatchObject({
       code: "LANGUAGE_GATE_CLOSED",
     });
     const fields = "currentVersion { languages { conformity outdated { text } outdatedElsewhere { text } } }";

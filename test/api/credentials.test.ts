@@ -31,7 +31,17 @@ beforeAll(async () => {
     furtherDelegates: ["ALTERNATE"],
   });
   [roundTable, secretariat, officer] = await Promise.all([
-    openRoundTable(conference, "africa", ["head-zm", "head-ke", "head-ng", "head-gh", "head-tz", "head-ug", "head-sn"]),
+    openRoundTable(conference, "africa", [
+      "head-zm",
+      "head-ke",
+      "head-ng",
+      "head-gh",
+      "head-tz",
+      "head-ug",
+      "head-sn",
+      "head-rw",
+      "head-ci",
+    ]),
     conference.as("secretariat"),
     conference.as("officer"),
   ]);
@@ -193,7 +203,7 @@ describe("a decision on credentials", () => {
   it("takes effect with the next ballot, which lists exactly the delegations that may vote", async () => {
     const vote = (ref: string, ballotId: string) =>
       roundTable.heads.get(ref)!.execute("CastVote", { ballotId, choice: "FOR" });
-    for (const country of ["gh", "tz", "ug", "sn"]) await decide(officer, country, "ACCEPTED");
+    for (const country of ["gh", "tz", "ug", "sn", "ci"]) await decide(officer, country, "ACCEPTED");
     const first = await openBallotOnNewText();
     await decide(officer, "ng", "REJECTED");
     await secretariat.mutate("suspendVotingRights", { delegationId: idOf("ke"), reason: "Contributions unpaid." });

@@ -241,7 +241,7 @@ describe("the follow-up of conclusions", () => {
       mutateTwice(nigeria, "changeAction", { actionId, expectedVersion: 1, ...values }, `action { ${FIELDS} }`);
     const changed = { text: "Train judges and officers", agency: "Ministry of Justice" };
     for (const result of [await change(changed), await change(changed)])
-      expect(result.action).toEqual({ ...changed, dueOn: null, status: "PLANNED", version: 2 });
+      expect(result.action).toEqual({ ...changed, dueOn: "2020-01-31", status: "PLANNED", version: 2 });
     expect(await change({ text: "Train nobody" })).toMatchObject({
       __typename: "StaleVersion",
       objects: [{ __typename: "Action", id: actionId }],

@@ -297,12 +297,12 @@ describe("changing the country", () => {
     expect(await outcomeOf(meeting.chair, "changeCountry", input)).toBe("BALLOT_OPEN");
   });
 
-  it("an undone admission leaves the attendance only on request", async () => {
+  it("an undone admission leaves the attendance", async () => {
     const meeting = await startRoundTable(server);
     const [gambia, niger] = [await meeting.ask("GM"), await meeting.ask("NE")];
     await meeting.admit([gambia, niger], { checkInAt: meeting.roundTableId });
-    await change(meeting.chair, "undoJoinAdmissions", meeting.input([gambia], { correctsAttendance: true }));
-    await change(meeting.chair, "undoJoinAdmissions", meeting.input([niger]));
+    await change(meeting.chair, "openRoundTable", { roundTableId: meeting.roundTableId });
+    await change(meeting.chair, "undoJoinAdmissions", meeting.input([gambia]));
     expect(await attendanceOf(meeting)).toBe("NE");
   });
 });

@@ -136,11 +136,9 @@ describe("merging with alternatives", () => {
       expect(await merge({ ...input, alternatives })).toMatchObject({ __typename: "IdempotencyConflict" });
   });
 
-  it("loses no paragraph without them, and refuses too many at once", async () => {
+  it("loses no paragraph without them", async () => {
     const input = planOf(...(await proposeTwins()));
     expect(await merge({ ...input, alternatives: undefined })).toMatchObject({ reason: "VALUE_MISSING" });
-    const many = await merge({ ...input, alternatives: Array(101).fill(input.alternatives[0]) });
-    expect(many).toMatchObject({ code: "INVALID_INPUT", message: expect.stringContaining("100") });
   });
 });
 

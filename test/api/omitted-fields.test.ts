@@ -16,7 +16,7 @@ let world, secretariat, conferenceId, conclusionId, earlier;
 beforeAll(async () => {
   earlier = await buildStructure(server, { series: "OMITTED", number: 1 });
   conclusionId = await closeWithConclusion(server, earlier.conferenceId);
-  world = await buildStructure(server, { series: "OMITTED", number: 2 });
+  world = await buildStructure(server, { series: "OMITTED", number: 2, africanDelegations: 10 });
   ({ secretariat, conferenceId } = world);
 });
 
@@ -197,10 +197,10 @@ const CASES = {
   },
   setAgendaItemSources: async () => {
     const consultationId = await openConsultation(secretariat, conferenceId);
-    const countries = ["zm", "ke", "ng", "ca", "us"];
+    const countries = world.conference.africanHeads.map((ref) => ref.slice("head-".length));
     for (const country of countries) await submitAnswer(await world.conference.as(`head-${country}`), consultationId);
     await change(secretariat, "closeConsultation", { consultationId });
-    const themes = [{ title: "Training", delegationIds: countries.map(world.idOf) }];
+    const themes = [{ title: "Training", delegationIds: countries.slice(5).map(world.idOf) }];
     const filing = { consultationId, expectedVersion: 1, themes };
     const { consultation } = await change(secretariat, "fileThemes", filing, "consultation { themes { id } }");
     await change(secretariat, "publishThemes", { consultationId, expectedVersion: 2 });

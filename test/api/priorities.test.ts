@@ -241,7 +241,7 @@ it("the plenary gets a table of the regions' reports, and nothing else of their 
     await rankAndReport(africa.chair, heads, african.breakoutId, [[cyber], [cyber]]);
     expect((await rows()).slice(0, 2)).toEqual([
       ["Cybercrime units", 4, [1, 1]],
-      ["Borders", 0, [2, null]],
+      ["Borders", 0, [null, null]],
     ]);
     expect(await secretariat.mutate("placeReportedTopic", { topicId: stale, rowId })).toMatchObject({
       reason: "STALE_VERSION",

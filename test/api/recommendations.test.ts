@@ -255,7 +255,10 @@ describe("the translation of a text", () => {
       expect(await file({ text: "a\n\nb\n\nc\n\nd\n\ne", isConformed: false })).toEqual({});
       for (const _ of [1, 2]) expect(await file({ text, expectedText: "a\n\nb\n\nc\n\nd\n\ne" })).toEqual({});
       expect(await file({ paragraphs: [{ paragraphId: paragraphIds[1], text: "deux" }] })).toEqual({});
-      for (const more of [{ text, isConformed: false }, { text: text.replace("un", "une") }])
+      for (const more of [
+        { text, isConformed: false },
+        { text: text.replace("un", "une"), expectedText: text },
+      ])
         expect(await file(more)).toMatchObject({ code: "INVALID_STATE" });
     };
     const selection = "... on TranslationFiledEvent { locale isConformed }";
@@ -346,7 +349,11 @@ describe("the translation of a text", () => {
     expect(texts.find((one: any) => one.locale === "FR").text).toBe("deux\n\nun\n\ntrois\n\nquatre, à Lyon");
 
     // The hash in the ballot covers the text in all languages.
-    const { ballot } = await plenary.chair.mutate("openBallot", { recommendationId: id }, "ballot { subjectHash }");
+    const { ballot } = await plenary.chair.mutateAsRead(
+      "openBallot",
+      { recommendationId: id },
+      "ballot { subjectHash }",
+    );
     const voted = ["AR", "EN", "ES", "FR"].map((locale) => {
       const { text } = texts.find((one: any) => one.locale === locale);
       return { locale, text };

@@ -97,7 +97,7 @@ it("says when the plenary split and which regions met, with or without a result"
       ["breakout-report", europe!.breakoutId],
     ])
       expect(await linesOf(chair, kind!, id!)).toContain("Delegations\n1\nPorts\n1\n\nData\n0");
-    expect(await downloadRows(chair, "priorities", roundTableId)).toMatchObject([{ rank: "1" }, { rank: "2" }]);
+    expect(await downloadRows(chair, "priorities", roundTableId)).toMatchObject([{ rank: "1" }, { rank: "" }]);
   });
 
   await step("each split has its own regions, and a text is a result", async () => {

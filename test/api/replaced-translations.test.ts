@@ -92,7 +92,7 @@ it("keeps open amendments with their positions and translations, comments and ag
   const { paragraphId } = version.currentVersion.paragraphs[1];
   const amendmentId = await replaceWords(kenya!, recommendationId, "Asks for", "Demands");
   const translate = (locale: string, text: string) =>
-    expectSuccess(secretariat!.mutate("fileAmendmentTranslation", { amendmentId, locale, text }));
+    expectSuccess(secretariat!.mutateAsRead("fileAmendmentTranslation", { amendmentId, locale, text }));
   await translate("FR", FRENCH[0]!.replace("Demande", "Réclame"));
   // The translation of an amendment is never final.
   await translate("FR", FRENCH[0]!.replace("Demande", "Exige"));
@@ -131,7 +131,7 @@ it("refuses while a ballot on the text is open or not declared", async () => {
 
 it.each(["replacement", "ballot"])("in a race with the opening of a ballot, only the first wins: %s", async (first) => {
   const id = await proposeWithSlip(conference, plenary);
-  const steps = { replacement: () => replace(id), ballot: () => open(id) };
+  const steps = { replacement: () => replace(id, { expectedText: FRENCH.join("\n\n") }), ballot: () => open(id) };
   const results: Record<string, Promise<any>> = {};
   await withRoundTableLocked(server, plenary.id, async (waits) => {
     for (const [index, name] of [first, first === "ballot" ? "replacement" : "ballot"].entries()) {

@@ -4,7 +4,15 @@ import { openBreakout, postIdea } from "../support/breakout.js";
 import { delegationIdOf } from "../support/drafting.js";
 import { eventually } from "../support/eventually.js";
 import { useServer } from "../support/server.js";
-import { attendedAt, backdateCheckIns, openMeeting, presentAt, proposeText } from "../support/split.js";
+import {
+  attendedAt,
+  backdateCheckIns,
+  bringBack,
+  openMeeting,
+  presentAt,
+  proposeText,
+  split,
+} from "../support/split.js";
 import { buildStructure, change, outcomeOf, read } from "../support/structure.js";
 
 const server = useServer();
@@ -65,6 +73,20 @@ describe("attendance", () => {
     ]);
   });
 
+  it("carries no check-in of yesterday into a region or back, and a split keeps today's roll call", async () => {
+    const { chair, heads, roundTableId, agendaItemId } = await openMeeting(server, "ZM KE NG");
+    await backdateCheckIns(server, roundTableId, 1);
+    const entries = [{ delegationId: await delegationIdOf(heads.ZM), isPresent: true }];
+    await change(chair, "callAttendance", { roundTableId, entries });
+    const { AFRICA: africa } = await split(chair, agendaItemId);
+    expect(await presentAt(chair, africa)).toBe("ZM");
+
+    for (const id of [roundTableId, africa.roundTableId]) await backdateCheckIns(server, id, 1);
+    await change(heads.KE, "checkIn", { roundTableId: africa.roundTableId });
+    await bringBack(chair, agendaItemId);
+    expect(await presentAt(chair, { roundTableId })).toBe("KE");
+  });
+
   it("gets whoever posts or supports, but not by a refused call, with hidden names or during a ballot", async () => {
     const meeting = await meetOn("ZM KE NG GH SN");
     const { chair, heads, roundTableId, agendaItemId } = meeting;
@@ -106,6 +128,42 @@ it("words without a locale are English or in the first working language, and nev
     const { recommendation } = await change(heads.ZM, "proposeRecommendation", proposal(fitting), fields);
     expect(recommendation.currentVersion).toEqual({ originalLocale });
   }
+});
+
+it("a merge with 101 alternatives is refused for their number, and writes nothing", async () => {
+  const { chair, heads, agendaItemId } = await meetOn("ZM");
+  const texts = [];
+  for (const unit of ["days", "weeks"]) {
+    const paragraphs = Array.from({ length: 101 }, (_, n) => ({ kind: "OPERATIVE", text: `Waits ${n} ${unit};` }));
+    const fields = "recommendation { id currentVersion { paragraphs { paragraphId } } }";
+    texts.push(
+      (await change(heads.ZM, "proposeRecommendation", { agendaItemId, title: unit, paragraphs }, fields))
+        .recommendation,
+    );
+  }
+  const [paragraphIds, others] = texts.map((one) =>
+    one.currentVersion.paragraphs.map(({ paragraphId }) => paragraphId),
+  );
+  const alternatives = others.map((paragraphId, index) => ({ paragraphId, insteadOfId: paragraphIds[index] }));
+  const input = {
+    agendaItemId,
+    title: "Waiting",
+    recommendationIds: texts.map(({ id }) => id),
+    paragraphIds,
+    alternatives,
+  };
+  expect((await chair.mutate("mergeRecommendations", input)).message).toContain("100 different alternatives");
+  expect(await read(chair, "recommendation", texts[0].id, "state")).toEqual({ state: "PROPOSED" });
+});
+
+it("a replaced translation is no change of the words that a sponsor has read", async () => {
+  const meeting = await meetOn("ZM KE", { workingLanguages: ["EN", "FR"] });
+  const recommendationId = await proposeText(meeting.heads.ZM, meeting, "Ports");
+  const french = { recommendationId, expectedVersion: 1, locale: "FR" };
+  await change(meeting.chair, "fileTranslation", { ...french, text: "Exorte.", isConformed: true });
+  const replacement = { text: "Exhorte.", expectedText: "Exorte.", isConformed: false, replacesConformed: true };
+  await change(meeting.chair, "fileTranslation", { ...french, ...replacement });
+  expect(await outcomeOf(meeting.heads.KE, "sponsorRecommendation", { recommendationId })).toBe("OK");
 });
 
 it("a new access code lasts until after the conference, however far ahead that is", async () => {

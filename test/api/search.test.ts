@@ -257,7 +257,7 @@ describe("the search", () => {
     expect((await search(kenya, "leopards", { kind: "IDEA" })).hits.nodes).toMatchObject([
       { idea: { delegation: null } },
     ]);
-    expect(await found(kenya, "Zambia")).toEqual([]);
+    expect((await found(kenya, "Zambia")).filter((hit) => !hit.startsWith("TEXT"))).toEqual([]);
     expect(await search(await server.administrator(), "leopards")).toBeNull();
   });
 

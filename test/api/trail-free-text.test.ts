@@ -300,7 +300,7 @@ describe("free text and the audit trail", () => {
 
   async function conclude(adopted: string[]) {
     const conferenceId = conference.id;
-    const plenary = await openRoundTable(conference, "plenary");
+    const plenary = await openRoundTable(conference, "plenary", [...conference.africanHeads, "head-ca", "head-us"]);
     const recommendationIds: string[] = [];
     for (const id of adopted)
       recommendationIds.push(await forward({ plenaryId: plenary.id, plenaryChair: plenary.chair }, africa, id));

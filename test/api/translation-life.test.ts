@@ -93,7 +93,7 @@ async function complete(rooms: Rooms, seen: Text, locale: string): Promise<void>
     .map((paragraphId) => ({ paragraphId, text: translate(text.wordsAt(paragraphId)!, locale) }));
   const file = (more: object) =>
     expectSuccess(
-      rooms.secretariat.mutate("fileTranslation", {
+      rooms.secretariat.mutateAsRead("fileTranslation", {
         ...text.about,
         locale,
         paragraphs: [],

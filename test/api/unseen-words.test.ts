@@ -157,11 +157,10 @@ const STEPS = {
   decideCredentials: async () => {
     const { conference, idOf } = await buildStructure(server, { credentialsOfficer: true });
     const officer = await conference.as("officer");
-    const input = { delegationId: idOf("ke"), decision: "PROVISIONAL", reason: "As examined." };
-    const decide = (decision) => asRead(officer, "decideCredentials", { ...input, decision });
-    const next = after(["ACCEPTED", "PROVISIONAL", "REJECTED"]);
-    const subject = lastValue(input, "expectedCredentials", "ACCEPTED", next, decide);
-    return { ...sent(subject, officer, { decision: "ACCEPTED" }), unchanged: input };
+    const input = { delegationId: idOf("ke"), reason: "As examined." };
+    const alter = () => asRead(officer, "decideCredentials", { ...input, decision: "PROVISIONAL" });
+    const read = () => readNode(officer, input.delegationId, "Delegation", "expectedCredentials: credentials");
+    return { by: officer, input: { ...input, decision: "REJECTED" }, read, alter };
   },
   proposeCorrigendum: async () => {
     const { recommendationId } = (await text()).input;
@@ -208,7 +207,7 @@ itForAll(
     const [mutation] = name.split(" ");
     const first = await prepare();
     await first.settle?.();
-    await change(first.by, mutation, { ...first.input, ...first.unchanged });
+    await change(first.by, mutation, first.input);
     await first.end?.();
     await checkGuard(mutation, await prepare());
   },

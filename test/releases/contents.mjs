@@ -48,7 +48,7 @@ const SECOND_ITEM = `query ($id: ID!, $adoptedId: ID!) {
     comments(first: 10) { nodes { body translations(locale: FR) { text isByMachine isOutdated } } }
   }
   adopted: recommendation(id: $adoptedId) {
-    title correctedTitle corrigenda { symbol state locale reason issuedAt changes { before after } }
+    title currentVersion { title } corrigenda { symbol state locale reason issuedAt changes { before after } }
   }
 }`;
 const SPLIT = `query ($id: ID!, $translatedId: ID!) {

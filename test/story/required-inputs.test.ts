@@ -131,10 +131,6 @@ it("plays from an empty server to published conclusions, with a split, an amendm
       { topic: "Scanners", rank: "1", count: "2" },
       { topic: "Money", rank: "", count: "0" },
     ]);
-    expect(rows.map(cells)).toEqual([
-      ["Scanners", "1", "2"],
-      ["Money", "", "0"],
-    ]);
     const { data } = await chair.send(`{ recount(conferenceId: "${conferenceId}") { decisionCount isConsistent } }`);
     expect(data.recount).toEqual({ decisionCount: 3, isConsistent: true });
     expect((await verifiedTrail(server, conferenceId)).findings).toEqual([]);

@@ -13,10 +13,16 @@ const CURSOR = "query C($id: ID!) { roundTable(id: $id) { liveCursor } }";
 /** A field that 0.6.0 has recorded and the API does not have, in a query or in its response. */
 const REMOVED_FIELD = / hasRegionalPreview|"hasRegionalPreview":false,/g;
 
+/** Takes the changelog's step for `Recommendation.correctedTitle`. The title that was voted on is that of the version. */
+const withCorrectedTitle = (contents: string) =>
+  contents
+    .replace("{ title correctedTitle ", "{ currentVersion { title } correctedTitle: title ")
+    .replace(/("title":"[^"]*"),("correctedTitle")/, '"currentVersion":{$1},$2');
+
 /** The current code gives the responses that the release gave, delivers its events, and confirms its results and its audit trail. */
 export async function expectWhole(version: string, release: RestoredRelease): Promise<void> {
   const contents: { by?: string; query: string; variables: Record<string, unknown>; data: any }[] = JSON.parse(
-    readReleaseFile(version, "contents.json").replace(REMOVED_FIELD, ""),
+    withCorrectedTitle(readReleaseFile(version, "contents.json").replace(REMOVED_FIELD, "")),
   );
   const roundTableId: string = contents[0]!.data.conferences.edges[0].node.roundTables[0].id;
   // The table has a placeholder for an erased comment. Subscribers get no text.

@@ -7,6 +7,7 @@ import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { requireNoWaitingProposal } from "../recommendation/proposals/end-proposals.js";
+import { firstWordingOf } from "../recommendation/versions/version-guards.js";
 import { refuseInput, refuseState } from "../refusals.js";
 import { paragraphName } from "../recommendation/paragraphs/paragraph-name.rules.js";
 import { isPreambleFirst, joinText, MAX_PARAGRAPHS } from "../recommendation/paragraphs.rules.js";
@@ -63,7 +64,7 @@ export class MergeService {
       requireNotOver(roundTable);
       requireItemNotOver(item);
       const recommendations = await lockRecommendations(tx, roundTable.id, ids);
-      requireVersions(recommendations, input.expectedVersions);
+      await requireVersions(tx, recommendations, input.expectedVersions);
       await requireMergeable(tx, recommendations);
       // The wording of a drafting group does not come back to a merged text, so it would be lost.
       for (const one of recommendations) await requireNotWithGroup(tx, one);
@@ -144,13 +145,19 @@ async function lockRecommendations(
 }
 
 /** Throws `StaleVersion` if somebody has changed one of the texts since the client loaded it. */
-function requireVersions(texts: readonly Recommendation[], sent: readonly number[] | null | undefined): void {
+async function requireVersions(
+  tx: EntityManager,
+  texts: readonly Recommendation[],
+  sent: readonly number[] | null | undefined,
+): Promise<void> {
   const field = "expectedVersions";
   if (sent && sent.length !== texts.length)
     refuseInput("VALUE_OUT_OF_RANGE", field, "Send the number of one version for each recommendation.");
-  const changed = texts.find(({ currentVersion }, index) => currentVersion !== (sent?.[index] ?? 1));
+  const ifOmitted: number[] = [];
+  if (!sent) for (const text of texts) ifOmitted.push(await firstWordingOf(tx, text));
+  const changed = texts.find(({ currentVersion }, index) => currentVersion !== (sent ?? ifOmitted)[index]);
   if (!changed) return;
-  const [ifOmitted, current] = [texts.map(() => 1), texts.map(({ currentVersion }) => currentVersion)];
+  const current = texts.map(({ currentVersion }) => currentVersion);
   requireSeen({ field, sent, ifOmitted, current, refusal: { version: changed.currentVersion }, objects: [changed] });
 }
 

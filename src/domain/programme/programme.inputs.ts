@@ -10,7 +10,7 @@ export const MAXIMUM_SITTINGS = MOST.sittings;
 /** Maximum number of tables for bilateral meetings in a sitting. */
 export const MAXIMUM_TABLES = 200;
 
-@InputType({ description: "A sitting with all its values. A value that is omitted is removed." })
+@InputType({ description: "A new or a changed sitting. A value that is omitted stays, and null removes it." })
 export class SittingInput {
   @Field(() => ID, {
     nullable: true,
@@ -97,7 +97,7 @@ const TITLE_LOCALE = {
     "The language of `title`, from which the desk translates it. If omitted, it stays as it is, or is assumed.",
 };
 
-@InputType({ description: "An agenda item with all its values. A value that is omitted is removed." })
+@InputType({ description: "An item of the agenda. A value that is omitted stays, and null removes it." })
 export class AgendaItemInput {
   @Field(() => ID, {
     nullable: true,

@@ -29,7 +29,7 @@ import { RecommendationSponsoredEvent, SponsorshipWithdrawnEvent } from "./recom
 import type { SponsorRecommendationInput, WithdrawSponsorshipInput } from "./recommendation.inputs.js";
 import { isVotable } from "./recommendation.rules.js";
 import { Sponsorship } from "./sponsorship.entity.js";
-import { versionGuard } from "./versions/version-guards.js";
+import { firstWordingOf, versionGuard } from "./versions/version-guards.js";
 
 /** Adds and removes sponsors of a recommendation. The delegation that proposed it is one of them. */
 export class SponsorshipService {
@@ -43,7 +43,7 @@ export class SponsorshipService {
       if (isSponsor && (isByStaff || !(await findEntry(tx, key)))) return;
       if (await isChairsText(tx, recommendation))
         refuseState("CHAIRS_TEXT", recommendation, "A chair's text needs no sponsors, and takes none.");
-      requireSeen(versionGuard(recommendation, input.expectedVersion));
+      requireSeen(versionGuard(recommendation, input.expectedVersion, await firstWordingOf(tx, recommendation)));
       if (isByStaff) {
         await requireNeverLeft(tx, recommendation, delegationId);
         await addEntry(tx, admission, SpokenEntryKind.SPONSORSHIP, key);

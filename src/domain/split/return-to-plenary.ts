@@ -41,7 +41,7 @@ export async function returnToPlenary(change: StructureChange, input: ReturnToPl
   // In stored data, the plenary can have been resumed or closed during its split.
   const hasPriorities = !isOver(plenary) && (await bringWork(change, regions, plenary, item, input));
   if (!isOver(plenary)) {
-    await beginDay(tx, plenary, change.actor.id);
+    for (const one of [plenary, ...regions]) if (!isOver(one)) await beginDay(tx, one, change.actor.id);
     await bringPeople(tx, regions, plenary);
   }
   for (const region of regions) if (!isOver(region)) await endMeeting(tx, region, hooks);

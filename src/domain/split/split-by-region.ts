@@ -4,7 +4,6 @@ import { refuseState } from "../refusals.js";
 import { requireOpen } from "../round-table/access.js";
 import type { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
 import { takeUpItem } from "../round-table/agenda-items/agenda.service.js";
-import { beginDay } from "../round-table/attendance/early-check-ins.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { requireNotSplit, suspendSitting } from "../round-table/sitting.service.js";
 import { requireBallotsDeclared } from "../structure/affected-round-tables.js";
@@ -31,7 +30,6 @@ export async function splitByRegion(change: StructureChange, input: SplitByRegio
   requireOpen(plenary);
   await requireBallotsDeclared(tx, [plenary.id]);
 
-  await beginDay(tx, plenary, change.actor.id);
   const takenUp = await takeUpItem(tx, item);
   await suspendSitting(tx, plenary, resumesAt, hooks.onSittingEnd);
   await tx.update(RoundTable, { id: plenary.id }, { splitItemId: item.id });

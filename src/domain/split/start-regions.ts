@@ -27,7 +27,7 @@ export interface RegionSettings extends BreakoutSettingsInput {
 
 /** Checks in the people of these regions, and asks them for ideas on the item of the plenary. Returns their breakouts. */
 export async function startRegions(
-  { tx, hooks, actor }: StructureChange,
+  { tx, hooks, actor, roundTables }: StructureChange,
   item: AgendaItem,
   regions: readonly RoundTable[],
   settings: RegionSettings,
@@ -36,7 +36,8 @@ export async function startRegions(
     tx,
     regions.map(({ id }) => id),
   );
-  for (const region of regions) await beginDay(tx, region, actor.id);
+  const plenary = roundTables.find(({ id }) => id === item.roundTableId)!;
+  for (const one of [plenary, ...regions]) await beginDay(tx, one, actor.id);
   await checkInAtRegions(tx, regions, await checkedInAt(tx, [item.roundTableId]));
   const earlier = await breakoutsOfCopies(tx, item);
   const forNew = settings.forNew ?? settingsLike(earlier[0], settings);

@@ -118,7 +118,7 @@ export class Delegation {
 
   @Field(() => Boolean, {
     description:
-      "Whether the voting rights of the delegation are suspended. It keeps its seat, may still speak and counts for the quorum.",
+      "Whether the voting rights of the delegation are suspended. It keeps its seat and may still speak, but does not count as present for the quorum of a ballot.",
   })
   @Column({ type: "boolean", default: false })
   votingSuspended!: boolean;

@@ -12,6 +12,16 @@ export function versionGuard(text: Recommendation, sent: number | null | undefin
   return { field: "expectedVersion", sent, ifOmitted, current: text.currentVersion, refusal, objects: [text] };
 }
 
+/** Returns what an omitted guard names: the first version, or the current one if only translations have changed since. */
+export async function firstWordingOf(tx: EntityManager, { id, currentVersion }: Recommendation): Promise<number> {
+  if (currentVersion === 1) return 1;
+  const hashes: unknown[] = await tx.query(
+    "SELECT DISTINCT hash FROM recommendation_version WHERE recommendation_id = $1 AND number IN (1, $2)",
+    [id, currentVersion],
+  );
+  return hashes.length === 1 ? currentVersion : 1;
+}
+
 /**
  * As `versionGuard()`, for putting a text before the room. If it is left out, what the room has decided and the changes of
  * the participation `by` count as seen.

@@ -13,7 +13,7 @@ import { presenceChanges, type RosteredDelegate } from "./attendance-call.rules.
 import { AttendanceCall } from "./attendance-call.entity.js";
 import { type CheckIn, lastStayToCorrect } from "./check-ins.rules.js";
 import { correctCopies, lockWithRegions } from "./correct-copies.js";
-import { beginDay, earlyEntriesOf } from "./early-check-ins.js";
+import { beginDay, earlyEntriesOf, endEarlierDays } from "./early-check-ins.js";
 import { readCheckIns, readLastTakingPart } from "../read-check-ins.js";
 import { type CallEntry, recordAttendanceCall } from "./record-attendance-call.js";
 import { RoundTableState } from "../round-table.entity.js";
@@ -54,6 +54,11 @@ export class AttendanceCallService {
       }
       if (roundTable.state === RoundTableState.SUSPENDED && !roundTable.splitItemId)
         await beginDay(tx, roundTable, calledById);
+      else if (roundTable.state !== RoundTableState.SCHEDULED) {
+        // Whoever answers today gets a check-in of today, which the next split keeps.
+        const presentIds = requests.flatMap(({ delegationId, isPresent }) => (isPresent ? delegationId : []));
+        await endEarlierDays(tx, roundTableId, presentIds);
+      }
       const entries = await entriesOf(tx, roundTableId, requests);
       if (regionIds.length > 0) await correctCopies(tx, regionIds, entries, calledById);
       return recordAttendanceCall(tx, { id: uuidv7(), roundTable, calledById, entries });

@@ -18,18 +18,24 @@ import { checkOutDelegates } from "./set-presence.js";
  */
 export async function beginDay(tx: Transaction, roundTable: RoundTable, calledById: string): Promise<number> {
   if (await hasMet(tx, roundTable)) {
-    const early = [...(await readCheckIns(tx, roundTable.id)).values()].flat().filter(isEarlyAndOpen);
-    await checkOutDelegates(
-      tx,
-      roundTable.id,
-      early.map(({ delegateId }) => delegateId),
-      "SESSION_END",
-    );
+    await endEarlierDays(tx, roundTable.id);
     return 0;
   }
   const entries = await entriesClearing(tx, roundTable, (checkIn) => checkIn.isOfEarlierDay || !isOpen(checkIn));
   if (entries.length > 0) await recordAttendanceCall(tx, { id: uuidv7(), roundTable, calledById, entries });
   return entries.filter(({ isPresent, changes }) => !isPresent && changes.length > 0).length;
+}
+
+/** Checks out whoever checked in on an earlier day: of these delegations, or of all. */
+export async function endEarlierDays(
+  tx: Transaction,
+  roundTableId: string,
+  delegationIds?: readonly string[],
+): Promise<void> {
+  const checkIns = await readCheckIns(tx, roundTableId);
+  const own = (delegationIds ?? [...checkIns.keys()]).flatMap((id) => checkIns.get(id) ?? []);
+  const delegateIds = own.filter(isEarlyAndOpen).map(({ delegateId }) => delegateId);
+  await checkOutDelegates(tx, roundTableId, delegateIds, "SESSION_END");
 }
 
 /** Returns the entries that clear the check-ins of earlier days; none once the round table has met. */

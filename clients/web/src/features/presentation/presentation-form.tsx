@@ -1,6 +1,6 @@
 import "./presentation-form.css";
 import { type FormEvent, useId, useState } from "react";
-import type { Locale, PresentationForm } from "../../api/generated/types.js";
+import type { PresentationForm } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
 import { enumLabel } from "../../parts/forms/action.js";
 import { LimitedInput, LimitedTextarea } from "../../parts/forms/limited-field.js";
@@ -127,7 +127,7 @@ function contentOf({ form, abstract, speakers }: Values, presentation: Presentat
   return {
     form,
     abstract: abstract.trim() || null,
-    abstractTranslations: abstract.trim() === presentation?.original ? translationsOf(presentation) : [],
+    ...(abstract.trim() !== presentation?.original && { abstractTranslations: [] }),
     speakers: speakers.filter(hasName).map(({ participationId, name, office }) => ({
       ...(participationId ? { participationId } : { name: name.trim() }),
       office: office.trim() || null,
@@ -214,18 +214,5 @@ function SpeakersField({ speakers, nameless, onChange }: SpeakersFieldProps) {
       ))}
       <Problem message={nameless >= 0 ? t("presentation.edit.needsName", { number: nameless + 1 }) : null} />
     </fieldset>
-  );
-}
-
-/** The translations of an unchanged abstract, which saving would otherwise remove. */
-function translationsOf({
-  original,
-  ar,
-  en,
-  fr,
-  es,
-}: Presentation): { readonly locale: Locale; readonly text: string }[] {
-  return Object.entries({ AR: ar, EN: en, FR: fr, ES: es }).flatMap(([locale, text]) =>
-    text === null || text === original ? [] : [{ locale: locale as Locale, text }],
   );
 }

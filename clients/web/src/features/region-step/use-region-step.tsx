@@ -23,7 +23,7 @@ export interface LeadStep {
   /** What the lead should know, such as "A change needs wording". */
   readonly notes: readonly string[];
   /** The label of the button to the chair's page, if something that holds up a vote is settled there. */
-  readonly wayOut: string | undefined;
+  readonly wayOut: ReturnType<typeof wayOutOf> | undefined;
   readonly isBusy: boolean;
   /** Why the step has failed. */
   readonly problem: string | null;
@@ -48,7 +48,7 @@ export function useRegionStep(id: string): LeadStep | null {
   if (!region) return null;
   const { step, isWaiting, awaited, notes } = regionStep({ ...region, secretObstacle }, now);
   const { isBusy, problem } = attemptAt(id, step);
-  const wayOut = notes.map(wayOutOf).find(Boolean)?.label;
+  const wayOut = notes.map(wayOutOf).find(Boolean);
   const shown = { isWaiting, notes: notes.map(sentenceOf), wayOut, isBusy, problem, dialog };
   if (!step) return { ...shown, label: awaited ? t(`regionStep.await.${awaited}`) : t("split.awaitReturn"), run: null };
   // The phone may show another text than the one that would change.

@@ -23,8 +23,10 @@ function AnswerDialog({ id, onClose }: Closable & { readonly id: string }) {
   const { poll } = useStrawPoll(id);
   const send = useSend();
   const [chosen, choose] = useState<number | null>(null);
-  const answering = (option: number) => (onBehalfOfId: string) =>
-    send(AloudAnswerStrawPollDocument, { input: { strawPollId: id, option, onBehalfOfId } });
+  const answering = (option: number) => (onBehalfOfId: string) => {
+    const expectedOption = poll?.answers.get(onBehalfOfId) ?? null;
+    return send(AloudAnswerStrawPollDocument, { input: { strawPollId: id, option, expectedOption, onBehalfOfId } });
+  };
   return (
     <EntryDialog
       title={t("aloud.answer")}

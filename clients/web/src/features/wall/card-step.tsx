@@ -4,7 +4,6 @@ import { t } from "../../messages/messages.js";
 import { Icon } from "../../parts/icon.js";
 import { Problem } from "../../parts/problem.js";
 import { StepButton } from "../../parts/forms/step-button.js";
-import { openDesk } from "../chair/open-desk.js";
 import type { Guidance, Note } from "../region-step/region-step.js";
 import { labelOf, sentenceOf, wayOutOf } from "../region-step/step-words.js";
 import { subjectsOf } from "../region-step/use-steps.js";
@@ -42,11 +41,6 @@ export function CardStep({ loaded, guidance, take }: CardStepProps) {
       {notes.map((note) => (
         <p key={note.kind} className="wall-note">
           {sentenceOf(note)}
-          {note.kind === "needsWording" && take && (
-            <button type="button" className="button is-small is-plain" onClick={() => openDesk(id)}>
-              {t("wall.word")}
-            </button>
-          )}
           {take && <WayOut note={note} regionId={id} />}
         </p>
       ))}

@@ -1,6 +1,14 @@
 import { useRef } from "react";
 import { commentDraft } from "../../features/comments/comment-draft.js";
-import { currentItem, currentText, type Item, type RoundTable, type Viewer } from "../../features/delegation/viewer.js";
+import { CheckInButton } from "../../features/delegation/check-in-button.js";
+import {
+  currentItem,
+  currentText,
+  type Item,
+  mustCheckInFirst,
+  type RoundTable,
+  type Viewer,
+} from "../../features/delegation/viewer.js";
 import { t } from "../../messages/messages.js";
 import { useIsWriting } from "../../parts/forms/use-draft.js";
 import { useHeld } from "../../parts/use-held.js";
@@ -27,6 +35,12 @@ export function TextTab({ textId, isRemoved, onEdit, ...props }: TextTabProps) {
   return (
     <>
       {textId && <TextNotice textId={textId} {...props} />}
+      {textId && mustCheckInFirst(props.viewer) && (
+        <div className="notice">
+          <p>{t("delegate.seat.first")}</p>
+          <CheckInButton roundTableId={props.viewer.roundTable.id} isMain />
+        </div>
+      )}
       {textId && !isRemoved ? (
         <TextPanel id={textId} viewer={props.viewer} onEdit={onEdit} key={textId} />
       ) : (

@@ -1,5 +1,6 @@
 import "./lead-strip.css";
 import { use, useEffect } from "react";
+import { useLocation } from "wouter";
 import { OtherPageContext } from "../../../features/moving/other-page-context.js";
 import { useRegionStep } from "../../../features/region-step/use-region-step.js";
 import { t } from "../../../messages/messages.js";
@@ -21,6 +22,11 @@ export default function LeadStrip({ roundTableId, isAsked }: LeadStripProps) {
   const toChairsPage = use(OtherPageContext);
   const due = step?.isWaiting && step.run && step.label;
   useEffect(() => announce("say-politely", [t("inRegion.youLead"), due || []].flat().join(": ")), [due]);
+  const [, navigate] = useLocation();
+  const settle = (): void => {
+    toChairsPage?.();
+    navigate(`/table/${roundTableId}${step!.wayOut!.path}`);
+  };
   const menu = (
     <>
       <Icon name="more" />
@@ -34,7 +40,7 @@ export default function LeadStrip({ roundTableId, isAsked }: LeadStripProps) {
       {step?.run ? (
         <StepButton label={step.label} isBusy={step.isBusy} isPlain={isAsked} onPress={step.run} />
       ) : step?.wayOut ? (
-        <StepButton label={step.wayOut} isBusy={false} isPlain={isAsked} onPress={() => toChairsPage?.()} />
+        <StepButton label={step.wayOut.label} isBusy={false} isPlain={isAsked} onPress={settle} />
       ) : (
         <p className="small">{step?.notes[0] ?? step?.label}</p>
       )}

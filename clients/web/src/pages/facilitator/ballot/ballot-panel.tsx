@@ -29,6 +29,7 @@ import { Objections } from "./objections.js";
 import { ReadIns } from "./read-ins.js";
 import { AfterResult, Result } from "./result.js";
 import { RollCallPanel } from "./roll-call.js";
+import { useIsDeadlineDropped } from "./use-deadline-dropped.js";
 import { useQuestion } from "./use-question.js";
 
 /** Events that change this panel but do not contain the new values. */
@@ -149,6 +150,7 @@ function Timing({ ballot }: { readonly ballot: Ballot }) {
   const ends = ballot.state === "OPEN" || isLocking ? ballot.closesAt : null;
   // At zero, the ballot is closed only when the server says so.
   const isOver = useSecondsUntil(ends) === 0;
+  const isDropped = useIsDeadlineDropped(ballot.id);
   const addMinute = (): unknown =>
     extend.run({ input: { ballotId: ballot.id, seconds: 60, idempotencyKey: extend.key() } });
   return (
@@ -169,6 +171,11 @@ function Timing({ ballot }: { readonly ballot: Ballot }) {
         >
           {t(isLocking ? "close.keepOpen" : "ballot.addMinute")}
         </button>
+      )}
+      {isDropped && ballot.state === "OPEN" && (
+        <p className="notice" role="status">
+          {t("ballot.deadlineDropped")}
+        </p>
       )}
       <Problem message={extend.problem ?? stop.problem} />
     </div>

@@ -1,6 +1,7 @@
 import { useRef, useState } from "react";
 import { Link } from "wouter";
 import { SecretariatRoundTablesDocument } from "../../../api/generated/secretariat.js";
+import { hasOpenChanges } from "../../../features/chair/disagreement.js";
 import { textIdOf } from "../../../live/event-subjects.js";
 import { TextsOfRoundTableDocument } from "../../../api/generated/texts.js";
 import { TextsToMergeDocument } from "../../../api/generated/twins.js";
@@ -73,12 +74,18 @@ function ChooseTexts({ conference, plenary }: { readonly conference: Conference;
           </label>
         ))}
       </fieldset>
-      {ids.length >= 2 && <ChosenTexts conference={conference} ids={ids} />}
+      {ids.length >= 2 && <ChosenTexts conference={conference} plenaryId={plenary.id} ids={ids} />}
     </>
   );
 }
 
-function ChosenTexts({ conference, ids }: { readonly conference: Conference; readonly ids: readonly string[] }) {
+interface ChosenTextsProps {
+  readonly conference: Conference;
+  readonly plenaryId: string;
+  readonly ids: readonly string[];
+}
+
+function ChosenTexts({ conference, plenaryId, ids }: ChosenTextsProps) {
   const { data, error, refetch } = useRoundTableQuery(
     TextsToMergeDocument,
     { ids: [...ids], locale: locale() },
@@ -103,6 +110,14 @@ function ChosenTexts({ conference, ids }: { readonly conference: Conference; rea
           {t("merge.revised", { texts: list(revised.map((one) => titleIn(one, locale()))) })}
         </p>
       )}
+      {sources.filter(hasOpenChanges).map(({ id, symbol }) => (
+        <p key={id} className="notice is-warning">
+          {t("merge.unsettled")}{" "}
+          <Link className="button is-small" href={`/table/${plenaryId}/text/${id}`}>
+            <bdi dir="ltr">{symbol}</bdi>
+          </Link>
+        </p>
+      ))}
       <MergeForm
         conference={conference}
         sources={sources}
