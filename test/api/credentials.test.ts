@@ -257,6 +257,7 @@ describe("the suspension of voting rights", () => {
     const selection = "... on VotingRightsRestoredEvent { delegation { mayVote } }";
     expect(await eventsDuring(roundTable, restoreTwice, selection)).toEqual([
       { __typename: "VotingRightsRestoredEvent", delegation: { mayVote: true } },
+      { __typename: "QuorumReachedEvent" },
     ]);
 
     const read = async (client: Client): Promise<any> => {

@@ -21,7 +21,7 @@ const MUTATIONS = buildSchema(read("schema/schema.graphql")).getMutationType()!.
 
 /** Strings that are no free text: the server compares them with something that it has, and refuses others. */
 const COMPARED =
-  /\.(accessCode|refreshToken|token|secret|starterSecret|expectedText|expectedTitle|majorityName|country|wordingHash|part|destination|idempotencyKey)$/;
+  /\.(accessCode|refreshToken|token|secret|starterSecret|expected(Body|Text|Title)|majorityName|country|wordingHash|part|destination|idempotencyKey)$/;
 
 /** Codes and names of a fixed format, which cannot hold a sentence. */
 const CODES = /\.(code|seriesCode|countryCodes?|timeZone|basedOn|majority|majorities|majorities\.name|topic)$/;

@@ -61,7 +61,8 @@ async function look({ secretariat }: Rooms, room: Rooms["africa"], id: string) {
   const waiting = (locale: string) => proposedCorrigenda.find((one: any) => one.locale === locale);
   const proposeCorrigendum = async (locale: string, changes: object[]): Promise<string> => {
     const input = { recommendationId: id, locale, changes, reason: "A slip" };
-    return (await expectSuccess(secretariat.mutate("proposeCorrigendum", input, "corrigendum { id }"))).corrigendum.id;
+    return (await expectSuccess(secretariat.mutateAsRead("proposeCorrigendum", input, "corrigendum { id }")))
+      .corrigendum.id;
   };
   const confirm = (corrigendumId: string) => expectSuccess(room.chair.mutate("confirmCorrigendum", { corrigendumId }));
   return {

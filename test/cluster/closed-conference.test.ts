@@ -247,7 +247,7 @@ async function buildScene() {
     declareDecision: disputed,
     discardPrivateDraft: { draftId: await create(head, "createPrivateDraft", draft, "draft") },
     fileTranslation: { text: "Text.", recommendationId: await propose(table, "head-zm", draft) },
-    forwardRecommendation: { recommendationId: table.recommendationId },
+    forwardRecommendation: { recommendationId: table.recommendationId, agendaItemId: plenary.agendaItemId },
     markParagraph: { expectedVersion: 1 },
     moveRecommendation: { ...plain, agendaItemId: otherItem.id },
     openBallot: { amendmentId: ids.amendmentId },

@@ -49,7 +49,7 @@ describe("the recount of the text that was voted on", () => {
     const amendmentId = await amend(id, { kind: "REPLACE", paragraphId: paragraphs[0], text: "Uno uno." });
     const ballotId = await openAndObject(id, amendmentId);
     const sub = await amend(id, { kind: "REPLACE", parentId: amendmentId, text: "Dos." });
-    const accepted = await head("ke").mutate("acceptAmendment", { amendmentId: sub }, "amendment { state }");
+    const accepted = await head("ke").mutateAsRead("acceptAmendment", { amendmentId: sub }, "amendment { state }");
     expect(accepted.amendment.state).toBe("ACCEPTED_BY_SPONSORS");
     await openAndObject(id, amendmentId);
     expect(await after()).toMatchObject(AGREES);
@@ -111,7 +111,7 @@ describe("the recount of the text that was voted on", () => {
     const { id } = await propose("One.\n\nTwo.");
     const secretariat = await conference.as("secretariat");
     const file = (locale: string, isConformed: boolean) =>
-      secretariat.mutate("fileTranslation", {
+      secretariat.mutateAsRead("fileTranslation", {
         recommendationId: id,
         expectedVersion: 1,
         locale,

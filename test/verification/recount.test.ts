@@ -103,7 +103,7 @@ afterAll(() => client?.end());
 async function fileAll(recommendationId: string): Promise<void> {
   for (const locale of ["AR", "FR", "ES"]) {
     const input = { recommendationId, expectedVersion: 1, locale, text: `Text ${locale}`, isConformed: true };
-    await viewers.as.secretariat.mutate("fileTranslation", input);
+    await viewers.as.secretariat.mutateAsRead("fileTranslation", input);
   }
 }
 

@@ -438,7 +438,7 @@ describe("a text that existed before the audit trail", () => {
     await client.query("COMMIT");
     await waitForCompleteTrail(server, other.id);
     const secretariat = await other.as("secretariat");
-    const filed = await secretariat.mutate("fileTranslation", {
+    const filed = await secretariat.mutateAsRead("fileTranslation", {
       recommendationId: text.id,
       locale: "FR",
       text: "Après.",

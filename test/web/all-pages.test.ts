@@ -115,7 +115,7 @@ describeInBrowser("the facilitator page, the delegate page and the hall screen t
     const { recommendation } = await proposer.mutate("proposeRecommendation", input, "recommendation { id }");
     const answer = await (
       await chairClient()
-    ).mutate("openBallot", { recommendationId: recommendation.id, tallyVisibility }, "ballot { id }");
+    ).mutateAsRead("openBallot", { recommendationId: recommendation.id, tallyVisibility }, "ballot { id }");
     ballotId = answer.ballot.id as string;
   };
 

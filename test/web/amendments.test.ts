@@ -53,7 +53,7 @@ describeInBrowser("amendments to one paragraph on the facilitator page", () => {
     return { id: recommendation.id as string, amendmentIds };
   };
   const accept = async (amendmentId: string): Promise<void> => {
-    const answer = await (await roundTable.delegate("ke")).mutate("acceptAmendment", { amendmentId });
+    const answer = await (await roundTable.delegate("ke")).mutateAsRead("acceptAmendment", { amendmentId });
     expect(answer.__typename).toBe("AcceptAmendmentSuccess");
   };
   /** Opens the facilitator page with this text. */
@@ -174,7 +174,7 @@ describeInBrowser("amendments to one paragraph on the facilitator page", () => {
     const french = "Invite les Bureaux centraux nationaux à répondre dans un délai de six mois et à faire rapport.";
     const paragraphs = [{ paragraphId, text: french }];
     const input = { recommendationId: id, expectedVersion: 1, locale: "FR", paragraphs, isConformed: true };
-    expect((await secretariat.mutate("fileTranslation", input)).__typename).toBe("FileTranslationSuccess");
+    expect((await secretariat.mutateAsRead("fileTranslation", input)).__typename).toBe("FileTranslationSuccess");
     await accept(amendmentIds[0]!);
     const { page } = await environment.visit("demo-delegate-ke", `/table/${roundTable.id}`, { language: "fr" });
     await page.getByRole("button", { name: "Ordre du jour", exact: true }).click();

@@ -396,6 +396,7 @@ describeInBrowser("the board of a breakout", () => {
     await table.openBreakout({ hidesNames: true });
     await table.createTopic("Borders", [await table.post("ke", "Offline posts")]);
     await table.createTopic("Training");
+    await table.demo.checkIn(["sd"]);
     await table.post("sd", "ينقطع الاتصال", { locale: "AR", kind: "REQUEST" });
     await table.asChair("closeRanking", { rankingId: await openRanking(table.demo.chair, table.breakoutId) });
     const { page } = await table.visit(CHAIR, { language, ...LAPTOP });

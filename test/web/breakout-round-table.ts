@@ -46,11 +46,11 @@ export class BreakoutRoundTable {
   }
 
   asChair(name: string, input: object): Promise<any> {
-    return expectSuccess(this.demo.chair.mutate(name, input));
+    return expectSuccess(this.demo.chair.mutateAsRead(name, input));
   }
 
   async asDelegate(country: string, name: string, input: object): Promise<any> {
-    return expectSuccess((await this.demo.delegate(country)).mutate(name, input));
+    return expectSuccess((await this.demo.delegate(country)).mutateAsRead(name, input));
   }
 
   async post(country: string, body: string, more: object = {}): Promise<string> {

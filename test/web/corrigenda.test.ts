@@ -5,6 +5,7 @@ import { readNode } from "../support/breakout.js";
 import type { Client } from "../support/client.js";
 import { ENGLISH, FRENCH, issueCorrigendum, MONTHS, proposeCorrigendum, wordsOf } from "../support/corrigenda.js";
 import { agree } from "../support/drafting.js";
+import { toFirstItem } from "../support/plenary.js";
 import { expectSuccess } from "../support/presentation.js";
 import { step } from "../support/step.js";
 import { expectUsable } from "./breakout-round-table.js";
@@ -31,7 +32,7 @@ describeInBrowser("corrigenda", () => {
     await room.nextText(ENGLISH);
     const french = { locale: "FR", title: "Réponses", text: FRENCH.join("\n\n"), isConformed: true };
     await expectSuccess(
-      secretariat.mutate("fileTranslation", { recommendationId: room.textId, expectedVersion: 1, ...french }),
+      secretariat.mutateAsRead("fileTranslation", { recommendationId: room.textId, expectedVersion: 1, ...french }),
     );
     const { demo } = room.table;
     const ballotId = await demo.openBallot(room.textId);
@@ -114,18 +115,18 @@ describeInBrowser("corrigenda", () => {
     await adopt();
     const recommendationId = room.textId;
     const { forwarded } = await expectSuccess(
-      secretariat.mutate("forwardRecommendation", { recommendationId }, "forwarded { id }"),
+      secretariat.mutate("forwardRecommendation", await toFirstItem(secretariat, recommendationId), "forwarded { id }"),
     );
     const other = { locale: "FR", text: `Prie de répondre dans les six mois ;\n\n${FRENCH[1]}`, isConformed: false };
     const copy = { recommendationId: forwarded.id, replacesConformed: true };
-    await expectSuccess(secretariat.mutate("fileTranslation", { ...copy, ...other, expectedVersion: 1 }));
+    await expectSuccess(secretariat.mutateAsRead("fileTranslation", { ...copy, ...other, expectedVersion: 1 }));
     const chair = await visit("demo-facilitator-plenary", `/table/${await environment.roundTableId("PLEN")}`);
     await issueCorrigendum(secretariat, room.table.demo.chair, recommendationId, MONTHS);
     await openNotices(chair);
     await chair.getByRole("link", { name: /^A correction could not be carried/ }).click();
     await expectText(mark(chair), /Check them, and correct them here/);
     const text = other.text.replace("six", "trois");
-    await expectSuccess(secretariat.mutate("fileTranslation", { ...copy, ...other, text, expectedVersion: 2 }));
+    await expectSuccess(secretariat.mutateAsRead("fileTranslation", { ...copy, ...other, text, expectedVersion: 2 }));
     await expectText(mark(chair), /no longer has the mistake/);
   });
 

@@ -36,7 +36,7 @@ export async function openDelegateRoundTable(
   const roundTableId = await environment.roundTableId(code);
   const chair = await environment.client(chairCode);
   const mutate = async (client: Client, name: string, input: object, fields?: string): Promise<any> => {
-    const answer = await client.mutate(name, input, fields);
+    const answer = await client.mutateAsRead(name, input, fields);
     if (!/Success$/.test(answer.__typename)) throw new Error(`${name}: ${JSON.stringify(answer)}`);
     return answer;
   };

@@ -100,7 +100,7 @@ export class DemoRoundTable {
   }
 
   async openBallot(recommendationId: string, more: object = {}): Promise<string> {
-    const { ballot } = await this.chair.mutate("openBallot", { recommendationId, ...more }, "ballot { id }");
+    const { ballot } = await this.chair.mutateAsRead("openBallot", { recommendationId, ...more }, "ballot { id }");
     return ballot.id as string;
   }
 

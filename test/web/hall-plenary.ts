@@ -35,7 +35,7 @@ export async function loadPlenary(environment: TestEnvironment): Promise<Plenary
     data.roundTable.seats.map(({ delegation }: any) => [delegation.country?.code ?? delegation.id, delegation.id]),
   );
   const mutate = async (client: Client, mutation: string, input: object, fields?: string): Promise<any> => {
-    const answer = await client.mutate(mutation, input, fields);
+    const answer = await client.mutateAsRead(mutation, input, fields);
     if (answer.code) throw new Error(`${mutation}: ${answer.code} ${answer.message}`);
     return answer;
   };

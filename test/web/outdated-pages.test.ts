@@ -35,7 +35,11 @@ describeInBrowser("a page that lacks something", () => {
       operationOf(route.request())?.name === "DelegateText" ? route.abort() : route.continue(),
     );
     await table.asChair("agreeAmendment", { amendmentId });
-    const { ballot } = await table.demo.chair.mutate("openBallot", { recommendationId: room.textId }, "ballot { id }");
+    const { ballot } = await table.demo.chair.mutateAsRead(
+      "openBallot",
+      { recommendationId: room.textId },
+      "ballot { id }",
+    );
     await page.getByText("Loading the words that are put to the vote").waitFor();
     await page.getByText("Not up to date").waitFor();
     expect(await words.isVisible()).toBe(false);
@@ -59,8 +63,8 @@ describeInBrowser("a page that lacks something", () => {
     await room.nextText();
     const amendmentId = await room.replace("ml", 6, "six months", "three months");
     const open = async (more = {}) =>
-      (await table.demo.chair.mutate("openBallot", { recommendationId: room.textId, ...more }, "ballot { id }")).ballot
-        .id;
+      (await table.demo.chair.mutateAsRead("openBallot", { recommendationId: room.textId, ...more }, "ballot { id }"))
+        .ballot.id;
     const firstId = await open({ amendmentId });
     const { page } = await table.visit("demo-facilitator-africa", LAPTOP);
     const words = page.locator(".ballot-panel");

@@ -33,10 +33,10 @@ describeInBrowser("a text in the language of its readers", () => {
 
   const translate = (locale: string, text: string, more: object = {}) => {
     const input = { recommendationId: room.textId, expectedVersion: 1, locale, text, isConformed: true, ...more };
-    return expectSuccess(secretariat.mutate("fileTranslation", input));
+    return expectSuccess(secretariat.mutateAsRead("fileTranslation", input));
   };
   const translateChange = (amendmentId: string, locale: string, text: string) =>
-    expectSuccess(secretariat.mutate("fileAmendmentTranslation", { amendmentId, locale, text }));
+    expectSuccess(secretariat.mutateAsRead("fileAmendmentTranslation", { amendmentId, locale, text }));
 
   it("arrives while the room drafts, with the original once for untranslated changes, and stays when it is out of date", async () => {
     await room.nextText(PARAGRAPHS.slice(5, 6));

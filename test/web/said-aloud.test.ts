@@ -54,9 +54,9 @@ describeInBrowser("what is said aloud", () => {
       await dialog.waitFor({ state: "hidden" });
     };
 
-    await step("a check-in from home is cleared before the opening, and none is asked for before the day", async () => {
+    await step("a check-in from home is shown before the opening, and none is asked for before the day", async () => {
       await expectText(chair.locator(".step-note"), /Checked in before today.*Kenya \(/);
-      await takeStep(chair, "Clear earlier check-ins");
+      await change(staff, "callAttendance", { roundTableId, entries: [] });
       await expectText(chair.locator("#delegations-title"), /^1 present/);
       const dates = await read(staff, "conference", conferenceId, "startsOn endsOn");
       await change(staff, "changeConference", { conferenceId, startsOn: "2099-04-06", endsOn: "2099-04-07" });

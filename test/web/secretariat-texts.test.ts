@@ -279,7 +279,7 @@ describeInBrowser("texts on the secretariat page", () => {
     const paragraphs = currentVersion.paragraphs.map((one: object) => ({ ...one, text: "Texte." }));
     const ofText = { recommendationId, expectedVersion: 1 };
     const translation = { ...ofText, locale: "FR", title: "Lignes partagées", paragraphs, isConformed: true };
-    await expectSuccess(staff.mutate("fileTranslation", translation));
+    await expectSuccess(staff.mutateAsRead("fileTranslation", translation));
     await page.goto(new URL(`/en/conference/${conferenceId}/texts`, page.url()).href);
     const line = page.getByRole("listitem").filter({ hasText: "Shared lines" }).locator("p");
     await line.waitFor();
@@ -287,12 +287,12 @@ describeInBrowser("texts on the secretariat page", () => {
       (await expectSuccess(kenya.mutate("proposeAmendment", { ...ofText, title }, "amendment { id }"))).amendment.id;
     const [translated, amendmentId] = [await retitle("Shared cables"), await retitle("Common lines")];
     const words = { amendmentId: translated, locale: "FR", text: "Câbles partagés" };
-    await expectSuccess(staff.mutate("fileAmendmentTranslation", words));
+    await expectSuccess(staff.mutateAsRead("fileAmendmentTranslation", words));
     await expectText(
       line,
       /^Proposed · 2 amendments are not translated: Arabic and Spanish · 1 amendment is not translated: French$/,
     );
-    await expectSuccess(africa.chair.mutate("agreeAmendment", { amendmentId }));
+    await expectSuccess(africa.chair.mutateAsRead("agreeAmendment", { amendmentId }));
     await page.getByRole("link", { name: "Translate into French: Common lines" }).click();
     await expectValue(() => page.getByRole("textbox", { name: "Title: French" }).inputValue(), "Lignes partagées");
     await expectText(page.locator("[data-title] ins"), "Common");
@@ -310,7 +310,7 @@ describeInBrowser("texts on the secretariat page", () => {
     const [{ paragraphId }] = currentVersion.paragraphs;
     const theirs = "Recommande des patrouilles communes.";
     const translation = { recommendationId: textId, expectedVersion: 1, locale: "FR", isConformed: false, title };
-    await colleague.mutate("fileTranslation", { ...translation, paragraphs: [{ paragraphId, text: theirs }] });
+    await colleague.mutateAsRead("fileTranslation", { ...translation, paragraphs: [{ paragraphId, text: theirs }] });
     await page.getByText(theirs).waitFor();
     await expectValue(() => page.getByRole("textbox", { name: "Paragraph 1: French" }).inputValue(), mine);
     await expectAccessible(page, "two translations of one paragraph");

@@ -50,7 +50,7 @@ describeInBrowser("an amendment with several changes", () => {
       const proposal = { recommendationId: id, expectedVersion: currentVersion.number, paragraphId, ...change };
       const { amendment } = await kenya.mutate("proposeAmendment", proposal, "amendment { id }");
       await expectSuccess(roundTable.chair.mutate("ruleOnAmendment", { amendmentId: amendment.id, isInOrder: true }));
-      await expectSuccess(kenya.mutate("acceptAmendment", { amendmentId: amendment.id }));
+      await expectSuccess(kenya.mutateAsRead("acceptAmendment", { amendmentId: amendment.id }));
     };
     let ballotId;
 
@@ -110,7 +110,7 @@ describeInBrowser("an amendment with several changes", () => {
 
     await step("after another adoption, the chair chooses a paragraph for the broken reference", async () => {
       const [amendment] = (await recommendationOf(kenya, id, "amendments { id }")).amendments;
-      await expectSuccess(kenya.mutate("acceptAmendment", { amendmentId: amendment.id }));
+      await expectSuccess(kenya.mutateAsRead("acceptAmendment", { amendmentId: amendment.id }));
       await expectCount(chair.getByLabel("Correction"), 2);
       await choice.selectOption({ label: "Write 2 · Asks it to meet every year; …" });
       await expectAccessible(chair);

@@ -40,7 +40,7 @@ describeInBrowser("titles of texts in the web app", () => {
     const translation = { locale: "FR", expectedVersion: currentVersion.number + 1, isConformed: true };
     const french = { text: "Les membres contrôlent.", title: `Contrôles aux frontières, pour ${ref}` };
     const secretariat = await environment.client("demo-secretariat");
-    await secretariat.mutate("fileTranslation", { recommendationId: textId, ...translation, ...french });
+    await secretariat.mutateAsRead("fileTranslation", { recommendationId: textId, ...translation, ...french });
     await page.locator(list).getByText(french.title).first().waitFor();
     expect(await heading.innerText()).toBe(french.title);
     await context.close();

@@ -99,7 +99,7 @@ async function reachConsensus(debate: DebateContext, { id: recommendationId }: R
 async function forward({ facilitator, feed, delegates, step }: DebateContext, text: Recommendation): Promise<string> {
   step("Forwarding to the plenary");
   const found = await facilitator.data<{ recommendation: { forwardingTargets: readonly { agendaItemId: string }[] } }>(
-    "ForwardingTargets",
+    "PlenaryItemsForText",
     { recommendationId: text.id },
   );
   const input = { recommendationId: text.id, agendaItemId: found.recommendation.forwardingTargets[0]?.agendaItemId };

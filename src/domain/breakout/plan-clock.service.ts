@@ -58,6 +58,11 @@ const ALL_HAVE_ANSWERED = `(
   FROM delegation d WHERE d.kind = 'MEMBER' AND d.id = ANY(ARRAY(
     SELECT unnest(${presentDelegationIds("k.round_table_id")}) EXCEPT SELECT unnest(${countedElsewhereIds("k.id")}))))`;
 
+/** An answer checks its delegation in. So unless somebody was there before, the first answer would count as all. Ids grow with time. */
+const WAS_ATTENDED = `EXISTS (
+  SELECT FROM seat s JOIN presence_record p ON p.seat_id = s.id WHERE s.round_table_id = k.round_table_id AND s.ended_at IS NULL
+  GROUP BY s.id, p.delegate_id HAVING max(p.number) % 2 = 1 AND bool_and(p.id < k.id))`;
+
 /** Without a timer, somebody has taken the step over. */
 const DUE = `
   SELECT b.id, b.round_table_id AS "roundTableId",
@@ -67,5 +72,5 @@ const DUE = `
     AND b.plan ->> 'step' IN ('IDEAS', 'PRIORITIES')
     AND (SELECT state FROM round_table WHERE id = b.round_table_id) IN ('SCHEDULED', 'OPEN')
     AND (b.timer_ends_at <= clock_timestamp()
-      OR (SELECT ${ALL_HAVE_ANSWERED} FROM ranking k WHERE k.breakout_id = b.id AND k.result IS NULL))
+      OR (SELECT ${ALL_HAVE_ANSWERED} AND ${WAS_ATTENDED} FROM ranking k WHERE k.breakout_id = b.id AND k.result IS NULL))
   ORDER BY b.timer_ends_at LIMIT 200`;

@@ -27,7 +27,7 @@ export function requireChanges(text: ShownText, locale: Locale, given: readonly 
       "locale",
       "The text has no complete translation into this language. Until the conclusions are published, fileTranslation adds one.",
     );
-  const changes = given.map((one) => requireChange(text, locale, one));
+  const changes = given.map((one, index) => requireChange(text, locale, one, index));
   const places = changes.map(({ paragraphId }) => String(paragraphId));
   requireDistinct(FIELD, places, "Send each paragraph and the title only once.");
   const byPlace = new Map(changes.map((one) => [one.paragraphId, one]));
@@ -38,7 +38,7 @@ export function requireChanges(text: ShownText, locale: Locale, given: readonly 
   return text.places.flatMap((place) => byPlace.get(place) ?? []);
 }
 
-function requireChange(text: ShownText, locale: Locale, given: CorrigendumChangeInput): Change {
+function requireChange(text: ShownText, locale: Locale, given: CorrigendumChangeInput, index: number): Change {
   const paragraphId = given.paragraphId == null ? null : requireId(given.paragraphId);
   if (!text.places.includes(paragraphId))
     refuseInput("VALUE_UNKNOWN", FIELD, "A paragraphId does not belong to the adopted version.");
@@ -51,7 +51,7 @@ function requireChange(text: ShownText, locale: Locale, given: CorrigendumChange
     .flatMap((corrigendum) => (corrigendum.locale === locale ? corrigendum.changes : []))
     .find((change) => change.paragraphId === paragraphId);
   requireSeen({
-    field: "expectedText",
+    field: `changes[${index}].expectedText`,
     sent: given.expectedText,
     ifOmitted: first?.before ?? before,
     current: before,

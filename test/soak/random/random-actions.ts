@@ -60,6 +60,8 @@ async function runAction(name: string, mutation: Action, counts: ActionCounts): 
   }
 }
 
+/** How many delegations were called, by the id of the ballot. */
+const callCounts = new Map<string, number>();
 const CHOICES = ["FOR", "AGAINST", "ABSTAIN"] as const;
 
 function pickAction(
@@ -143,7 +145,7 @@ const TEXT_KINDS: readonly ActionKind[] = [
     ({ services, random, knownIds, person }) =>
       knownIds.amendments.length === 0
         ? nothing
-        : () => services.amendments.accept(person.viewer, mostlyLast(knownIds.amendments, random)),
+        : () => services.amendments.accept(person.viewer, { amendmentId: mostlyLast(knownIds.amendments, random) }),
   ],
   [
     "withdraw amendment",
@@ -178,6 +180,7 @@ const TEXT_KINDS: readonly ActionKind[] = [
             const closesAt = random.maybe(0.1) ? new Date(Date.now() + 300) : null;
             const { ballot } = await services.opening.open(conductor, {
               recommendationId,
+              expectedVersion: await services.versionOf(recommendationId),
               amendmentId,
               mode,
               majorityName,
@@ -211,6 +214,7 @@ async function openMotion(
   const isSeparate = random.maybe(0.7);
   const { motion } = await services.opening.openMotion(conductor, {
     recommendationId,
+    expectedVersion: await services.versionOf(recommendationId),
     kind: isSeparate ? MotionKind.SEPARATE_VOTE : MotionKind.NO_ACTION,
     paragraphIds: isSeparate ? random.sample(await services.paragraphIdsOf(recommendationId)) : null,
     mode: (mode ?? random.pick(["RECORDED", "ROLL_CALL", "CONSENSUS", "SECRET"])) as never,
@@ -351,7 +355,9 @@ const BALLOT_KINDS: readonly ActionKind[] = [
   [
     "call",
     onBallot(async ({ services, conference, conductor, random }, ballotId) => {
-      const ballot = await services.roll.callNext(conductor, ballotId);
+      const lastCall = callCounts.get(ballotId) ?? 0;
+      const ballot = await services.roll.callNext(conductor, { ballotId, lastCall });
+      callCounts.set(ballotId, lastCall + 1);
       if (random.maybe(0.3)) return;
       // All delegations try to vote. Only the one that was called succeeds.
       await Promise.all(
@@ -466,6 +472,7 @@ const DELEGATION_KINDS: readonly ActionKind[] = [
         services.credentials.decide(conference.officer, {
           delegationId: delegation.id,
           decision: random.pick(["ACCEPTED", "PROVISIONAL", "REJECTED"] as never[]),
+          expectedCredentials: random.pick([undefined, "ACCEPTED", "PROVISIONAL"] as never[]),
           reason: "Examined.",
         }),
   ],

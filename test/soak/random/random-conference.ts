@@ -57,6 +57,8 @@ export function createServices({ database, transactions, keys, keyStore }: Infra
         const { paragraphs } = await readCurrentText(tx, await tx.findOneByOrFail(Recommendation, { id }));
         return paragraphs.map((one) => one.id);
       }),
+    versionOf: (id: string): Promise<number> =>
+      database.read(async (tx) => (await tx.findOneByOrFail(Recommendation, { id })).currentVersion),
     consensus: new ConsensusService(transactions),
     readIns: new ReadInVoteService(transactions),
     intentions: new VoteIntentionService(transactions),

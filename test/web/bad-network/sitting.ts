@@ -136,7 +136,7 @@ export class Sitting {
   }
 
   private async asChair(name: string, input: object, fields?: string): Promise<any> {
-    const result = await expectSuccess(this.table.demo.chair.mutate(name, input, fields));
+    const result = await expectSuccess(this.table.demo.chair.mutateAsRead(name, input, fields));
     await this.pause();
     return result;
   }

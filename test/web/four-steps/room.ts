@@ -82,7 +82,7 @@ export class Room {
   }
 
   async asDelegate(index: number, mutation: string, input: object): Promise<void> {
-    expect(await this.delegates[index]!.mutate(mutation, input)).toMatchObject({
+    expect(await this.delegates[index]!.mutateAsRead(mutation, input)).toMatchObject({
       __typename: expect.stringMatching(/Success$/),
     });
   }

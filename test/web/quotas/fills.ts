@@ -5,7 +5,7 @@ import { recommendationOf } from "../../support/texts.js";
 import { participationOf } from "../../support/delegations.js";
 import { planAction } from "../../support/follow-up.js";
 import { openBallot, openRoundTable } from "../../support/open-round-table.js";
-import { adopt } from "../../support/plenary.js";
+import { adopt, toFirstItem } from "../../support/plenary.js";
 import { expectSuccess, openPresentation } from "../../support/presentation.js";
 import { copiedId, copyRows, fillWithTexts } from "../../support/quotas.js";
 import { BREAKOUT_FILLS } from "./breakout-fills.js";
@@ -139,7 +139,7 @@ export const FILLS: Readonly<Record<string, Fill>> = {
           .mutate("proposeRecommendation", input, "recommendation { id }");
         await adopt(americas, recommendation.id);
         ids["adopted text"] = recommendation.id;
-        return americas.chair.mutate("forwardRecommendation", { recommendationId: recommendation.id });
+        return americas.chair.mutate("forwardRecommendation", await toFirstItem(americas.chair, recommendation.id));
       };
     },
   },
@@ -169,9 +169,9 @@ export const FILLS: Readonly<Record<string, Fill>> = {
       const replace = async (n: number) => {
         const input = { ...text, expectedVersion: n - 1 };
         await expectSuccess(
-          secretariat.mutate("fileTranslation", { ...input, text: `Prie ${n - 1}.`, isConformed: true }),
+          secretariat.mutateAsRead("fileTranslation", { ...input, text: `Prie ${n - 1}.`, isConformed: true }),
         );
-        return secretariat.mutate("fileTranslation", {
+        return secretariat.mutateAsRead("fileTranslation", {
           ...input,
           text: `Prie ${n}.`,
           isConformed: false,
@@ -236,7 +236,7 @@ export const FILLS: Readonly<Record<string, Fill>> = {
         text: "Demande.",
         isConformed: false,
       };
-      await expectSuccess(scene.secretariat.mutate("fileTranslation", translation));
+      await expectSuccess(scene.secretariat.mutateAsRead("fileTranslation", translation));
       return () => amend(scene, "ng", 3);
     },
   },
@@ -339,7 +339,7 @@ export const FILLS: Readonly<Record<string, Fill>> = {
       await expectSuccess(chair.mutate("cancelBallot", { ballotId, reason: "Too early." }));
       await copyRows(server, "ballot", `r.id = '${ballotId}'`, [2, limit - 1], NEW_ID);
       return async () => {
-        const result = await chair.mutate(
+        const result = await chair.mutateAsRead(
           "openBallot",
           { recommendationId: plenary.recommendationId },
           "ballot { id }",
@@ -463,7 +463,7 @@ export const FILLS: Readonly<Record<string, Fill>> = {
   "decisions on the credentials of a delegation; a rejection stays possible": {
     async check({ conference, delegations }) {
       const input = { delegationId: delegations.get("ug")!.id, decision: "REJECTED", reason: "Forged." };
-      await expectSuccess((await conference.as("officer")).mutate("decideCredentials", input));
+      await expectSuccess((await conference.as("officer")).mutateAsRead("decideCredentials", input));
     },
     pages: ["delegations"],
     async fill({ server, conference, delegations }, limit) {
@@ -471,7 +471,7 @@ export const FILLS: Readonly<Record<string, Fill>> = {
       const delegationId = delegations.get("ug")!.id;
       const earlier = await server.sql("SELECT FROM credential_decision WHERE delegation_id = $1", [delegationId]);
       const decide = (n: number) =>
-        officer.mutate("decideCredentials", {
+        officer.mutateAsRead("decideCredentials", {
           delegationId,
           decision: (n - earlier.length) % 2 ? "PROVISIONAL" : "ACCEPTED",
           reason: "Checked.",

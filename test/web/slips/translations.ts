@@ -28,7 +28,11 @@ export async function playTranslations(sitting: Sitting): Promise<void> {
   ] as const) {
     const translation = { locale, title: `Title ${locale}`, text: texts.join("\n\n"), isConformed: true };
     await expectSuccess(
-      secretariat.mutate("fileTranslation", { recommendationId: room.textId, expectedVersion: 1, ...translation }),
+      secretariat.mutateAsRead("fileTranslation", {
+        recommendationId: room.textId,
+        expectedVersion: 1,
+        ...translation,
+      }),
     );
   }
   const phone = (
