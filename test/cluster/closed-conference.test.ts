@@ -206,6 +206,7 @@ async function buildScene() {
     rankingId: await openRanking(chair, breakoutId, 1),
     consultationId: await openConsultation(secretariat, conference.id),
   };
+  await secretariat.mutate("closeConsultation", { consultationId: ids.consultationId });
   const unopened = { roundTableId: conference.roundTableIds.get("americas") };
   const plenary = await openRoundTable(conference, "plenary", ["head-zm", "head-ng", "head-ca", "head-us"]);
   const translation = {

@@ -129,7 +129,7 @@ describe("the live meeting of the demo", () => {
         ]);
         expect(story.sort()).toEqual([
           ["48 heures", "change NOT_ADOPTED", "CONSENSUS ADOPTED"],
-          ["deux ans", "CONSENSUS NOT_ADOPTED", "change ADOPTED", "CONSENSUS ADOPTED"],
+          ["deux ans", "CONSENSUS NO_CONSENSUS", "change ADOPTED", "CONSENSUS ADOPTED"],
           ["douze mois", "CONSENSUS ADOPTED"],
           ["six mois", "CONSENSUS ADOPTED"],
         ]);

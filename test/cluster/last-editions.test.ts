@@ -142,7 +142,9 @@ describe("what a new conference starts from", () => {
     const { consultation } = await expectSuccess(
       secretariat.mutate("fileThemes", filed, "consultation { themes { id } }"),
     );
-    await expectSuccess(secretariat.mutate("publishThemes", { consultationId, expectedVersion: 2 }));
+    await expectSuccess(
+      secretariat.mutate("publishThemes", { consultationId, expectedVersion: 2, figures: "REGIONS" }),
+    );
     const { data } = await secretariat.send("query($id: ID!) { roundTable(id: $id) { agendaItems { id } } }", {
       id: last.roundTableIds.get("africa"),
     });

@@ -75,7 +75,12 @@ describe("migrations", () => {
     const app = await startApp();
     await app.app.trail.stop(); // it would write while migrations are reverted
     const future = { closesAt: "2999-01-01T00:00:00Z", themes: [], answers: [] };
-    for (const keys of [{ state: "PUBLISHED" }, {}, { ...future, state: "OPEN" }, { ...future, state: "PREPARED" }])
+    for (const keys of [
+      { state: "PUBLISHED", publishedFigures: "REGIONS" },
+      {},
+      { ...future, state: "OPEN" },
+      { ...future, state: "PREPARED" },
+    ])
       await importConsultation(app, KNOWN_ANSWERS, keys);
     const themes = () => app.sql("SELECT title, groups FROM theme ORDER BY id");
     const expected = await themes();

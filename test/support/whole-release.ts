@@ -1,6 +1,7 @@
 import { expect } from "@jest/globals";
 import { encodeCursor, parseCursor } from "../../src/event-log/cursor.js";
 import { Client } from "./client.js";
+import { query as queryDatabase } from "./chaos-database.js";
 import { runCommand } from "./command.js";
 import { recordOf } from "./drafting.js";
 import { eventually } from "./eventually.js";
@@ -13,17 +14,28 @@ const CURSOR = "query C($id: ID!) { roundTable(id: $id) { liveCursor } }";
 /** A field that 0.6.0 has recorded and the API does not have, in a query or in its response. */
 const REMOVED_FIELD = / hasRegionalPreview|"hasRegionalPreview":false,/g;
 
-/** Takes the changelog's step for `Recommendation.correctedTitle`. The title that was voted on is that of the version. */
-const withCorrectedTitle = (contents: string) =>
-  contents
-    .replace("{ title correctedTitle ", "{ currentVersion { title } correctedTitle: title ")
-    .replace(/("title":"[^"]*"),("correctedTitle")/, '"currentVersion":{$1},$2');
+/** Takes the changelog's steps: `Recommendation.title` has the corrigenda, and a version the title that was voted on. */
+function readContents(version: string): { by?: string; query: string; variables: object; data: any }[] {
+  const recorded = readReleaseFile(version, "contents.json").replace(REMOVED_FIELD, "");
+  const [both = "", voted, corrected] = /"title":"([^"]*)","correctedTitle":"([^"]*)"/.exec(recorded) ?? [];
+  const upgraded = recorded
+    .replace("{ title correctedTitle ", "{ title currentVersion { title } ")
+    .replace(both, both && `"title":"${corrected}","currentVersion":{"title":"${voted}"}`);
+  return JSON.parse(upgraded, (_, one) =>
+    both && one?.versions && one.title === voted ? { ...one, title: corrected } : one,
+  );
+}
+
+/** Up to 0.6.0, the lists of ballots lacked those on motions. */
+function withoutMotions(data: unknown, ballotIds: readonly string[]): unknown {
+  return JSON.parse(JSON.stringify(data), (key, value) =>
+    key === "ballots" && Array.isArray(value) ? value.filter(({ id }) => !ballotIds.includes(id)) : value,
+  );
+}
 
 /** The current code gives the responses that the release gave, delivers its events, and confirms its results and its audit trail. */
 export async function expectWhole(version: string, release: RestoredRelease): Promise<void> {
-  const contents: { by?: string; query: string; variables: Record<string, unknown>; data: any }[] = JSON.parse(
-    withCorrectedTitle(readReleaseFile(version, "contents.json").replace(REMOVED_FIELD, "")),
-  );
+  const contents = readContents(version);
   const roundTableId: string = contents[0]!.data.conferences.edges[0].node.roundTables[0].id;
   // The table has a placeholder for an erased comment. Subscribers get no text.
   const storedEvents = (await eventsInLog(release.databaseUrl, roundTableId)).map((event) =>
@@ -37,11 +49,15 @@ export async function expectWhole(version: string, release: RestoredRelease): Pr
   });
   try {
     const token = await new Client(server.url).accessToken(release.accessCodes["Chair"]!);
+    const motions = await queryDatabase(release.databaseUrl, "SELECT id FROM ballot WHERE motion_id IS NOT NULL");
+    const motionBallotIds = isAtLeast(version, "0.7.0") ? [] : motions.map(({ id }) => id);
     for (const { by, query, variables, data } of contents) {
       const sender = by ? await new Client(server.url).accessToken(release.accessCodes[by]!) : token;
       const response = await new Client(server.url, sender).send(query, variables);
       expect(response.errors).toBeUndefined();
-      expect(withSortedDelegations(response.data)).toEqual(withSortedDelegations(data));
+      expect(withSortedDelegations(withoutMotions(response.data, motionBallotIds))).toEqual(
+        withSortedDelegations(data),
+      );
     }
     const records = await new Client(server.url, token).send("{ roundTables { summaryRecord { isIntact } } }");
     expect(new Set(records.data.roundTables.map(({ summaryRecord }: any) => summaryRecord.isIntact))).toEqual(

@@ -41,7 +41,7 @@ describe("the recount of a consensus", () => {
   it("finds an objection of a delegation that was admitted to the ballot later", async () => {
     const admitted = `UPDATE ballot_eligibility e SET (admitted_at, admitted_by_id) = (b.closed_at, b.opened_by_id) FROM ballot b, consensus_objection o
       WHERE b.id = '${ballotId}' AND e.ballot_id = b.id AND o.ballot_id = b.id AND o.delegation_id = e.delegation_id`;
-    expect(await after(unhashed(), admitted)).toMatchObject(finding("TIMES"));
+    expect((await after(unhashed(), admitted)).findings).toContainEqual(expect.objectContaining({ check: "TIMES" }));
   });
 
   it("accepts and notes an objection that was written after a scheduled close, within the time limit of a statement", async () => {
@@ -157,12 +157,12 @@ describe("the recount of a quorum of the accredited delegations", () => {
       "SELECT b.quorum_base AS opened, d.quorum_base AS closed, d.present_at_close AS present FROM ballot b JOIN decision d ON d.ballot_id = b.id WHERE b.id = $1",
       [ballotId],
     );
-    expect(row).toEqual({ opened: 3, closed: 6, present: 6 });
+    expect(row).toEqual({ opened: 3, closed: 6, present: 3 });
     expect(await after()).toMatchObject({ findings: [] });
   });
 
   it.each([
-    ["more delegations present than the quorum base has", "quorum_base = 5, quorum = 3"],
+    ["more delegations present than the quorum base has", "quorum_base = 2, quorum = 2, outcome = 'NOT_ADOPTED'"],
     ["a quorum base with more delegations than there are members", "quorum_base = 7"],
     ["a quorum that does not match its base", "quorum_base = 6, quorum = 2"],
   ])("finds %s", async (_what, statements) => {

@@ -176,7 +176,7 @@ describe("a recount", () => {
     ],
     [
       "a vote before the delegation was admitted late",
-      ["TIMES"],
+      ["PRESENCE", "TIMES"],
       [
         `UPDATE ballot_eligibility SET (admitted_at, admitted_by_id) = (SELECT closed_at, opened_by_id FROM ballot WHERE id = $ballot) WHERE ${A_VOTE}`,
       ],
@@ -342,7 +342,7 @@ describe("a recount", () => {
     );
     const rollHash = sha256(`[${entries.join(",")}]`);
     const proof =
-      `{"abstain":1,"against":1,"ballot":"${declared}","closedAt":"${row.closed_at.toISOString()}","countingVersion":2,"eligible":6,"for":3,` +
+      `{"abstain":1,"against":1,"ballot":"${declared}","closedAt":"${row.closed_at.toISOString()}","countingVersion":3,"eligible":6,"for":3,` +
       `"majority":"SIMPLE","margin":0,"members":6,"mode":"RECORDED","objections":0,"outcome":"ADOPTED","presentAtClose":6,` +
       `"presentAtOpen":6,"question":${JSON.stringify(row.question)},"quorum":4,"quorumBase":6,"rollHash":"${rollHash}",` +
       `"round":1,"ruleSet":{"code":"${row.code}","version":${row.version}},"threshold":3,"versionHash":"${row.version_hash}"}`;

@@ -28,7 +28,9 @@ export async function importConsultations(
     path: ["consultations", index],
     id: uuidv7(),
     times: timesOf(consultation),
-    figures: PublishedFigures[consultation.publishedFigures ?? "TOTALS"],
+    // Until the publication, themes are stored with the figures of their regions.
+    figures:
+      PublishedFigures[consultation.state === "PUBLISHED" ? (consultation.publishedFigures ?? "TOTALS") : "REGIONS"],
     // There were no figures to see before the close.
     hasRegionalPreview: consultation.hasRegionalPreview === true && isClosed(consultation),
     consultation,
