@@ -13,7 +13,6 @@ import { participationOf } from "../support/delegations.js";
 import { planAction } from "../support/follow-up.js";
 import { noticesOf } from "../support/notices.js";
 import { openRoundTable } from "../support/open-round-table.js";
-import { exampleOperations } from "../support/operations.js";
 import { expectSuccess } from "../support/presentation.js";
 import { useServer } from "../support/server.js";
 import { verifiedTrail, waitForCompleteTrail } from "../support/verified-trail.js";
@@ -32,11 +31,11 @@ async function meet() {
 
 it("corrigenda change neither the adopted text nor its hashes", async () => {
   const { conference, chair, secretariat, head, textId } = await meet();
-  const queries = exampleOperations.filter(({ name }) => ["Text", "Conclusions", "ConclusionsDocument"].includes(name));
-  const variables = { conferenceId: conference.id, recommendationId: textId };
-  const read = () => Promise.all(queries.map(({ text }) => head.send(text, variables)));
+  const query = `{ recommendation(id: "${textId}") { versions { title text hash paragraphsHash texts { text } } }
+    conference(id: "${conference.id}") { conclusionsDocument { hash text items { title texts { text } } } } }`;
+  const read = () => head.send(query);
   const before = await read();
-  expect(before.map(({ errors }) => errors)).toEqual([undefined, undefined, undefined]);
+  expect(before.errors).toBeUndefined();
   expect(JSON.stringify(before)).toMatch(/three months.*"hash":"[0-9a-f]{64}"/);
   await issueCorrigendum(secretariat, chair, textId, { ...MONTHS, title: "Les réponses" });
   await issueCorrigendum(chair, secretariat, textId, { words: ["three", "two"], title: "Answers" });

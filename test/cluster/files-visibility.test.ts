@@ -60,7 +60,7 @@ describe("what files show to whom", () => {
     await expectSuccess(viewers.as.delegate.mutate("objectToConsensus", { ballotId, reason: "Too early" }));
     for (const step of ["closeBallot", "declareDecision"]) await roundTable.chair.mutate(step, { ballotId });
     expect(await downloadRows(viewers.as.observer, "ballot-result", ballotId)).toMatchObject([
-      { record: "RESULT", outcome: "NOT_ADOPTED", for: "" },
+      { record: "RESULT", outcome: "NO_CONSENSUS", for: "" },
       { record: "OBJECTION", country_code: "ZM", text: "Too early" },
     ]);
   });

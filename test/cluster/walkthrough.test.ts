@@ -51,7 +51,7 @@ describe("npm run walkthrough", () => {
     );
     expect(oneLine(first.out)).toMatch(/demo-delegate-ca\) queries the round table and gets null\. .* NOT_FOUND/);
     expect(oneLine(first.out)).toMatch(
-      /an amendment was proposed .* the amendment is now part of the text .* second version\. Paragraph 1: “Recommends that bureaus exchange the names and telephone numbers .* Burkina Faso objects: .* ballot closed: NOT_ADOPTED .* ballot closed: ADOPTED .* can see the copy: HNCB\/15\/PLEN\/R\.5, Plenary\./,
+      /an amendment was proposed .* the amendment is now part of the text .* second version\. Paragraph 1: “Recommends that bureaus exchange the names and telephone numbers .* Burkina Faso objects: .* ballot closed: NO_CONSENSUS .* ballot closed: ADOPTED .* can see the copy: HNCB\/15\/PLEN\/R\.5, Plenary\./,
     );
     expect(first.out).toContain("ALREADY_VOTED");
     expect(first.out).toContain("BALLOT_CLOSED");

@@ -94,7 +94,7 @@ async function readFiles(): Promise<unknown[]> {
     files.push(await downloadRows(meeting.secretariat, kind, id));
   }
   // The result sheet of the web app also shows what was voted on.
-  const subject = "recommendation { title(locale: FR) } amendment { pieces { op text } }";
+  const subject = "recommendation { currentVersion { title languages { title } } } amendment { pieces { op text } }";
   for (const { id } of ballots) {
     const { data, errors } = await meeting.secretariat.send(`{ ballot(id: "${id}") { ${subject} } }`);
     expect(errors).toBeUndefined();

@@ -57,7 +57,8 @@ function Sheet({ ballot }: { readonly ballot: Ballot }) {
         </p>
         <h1 dir="auto">{ballot.localQuestion}</h1>
         <p dir="auto">
-          <bdi dir="ltr">{(motion ?? amendment ?? recommendation).symbol}</bdi> · {recommendation.title}
+          <bdi dir="ltr">{(motion ?? amendment ?? recommendation).symbol}</bdi> ·{" "}
+          {votedTitle(recommendation.currentVersion)}
         </p>
       </header>
       {ballot.meaningOfYes && <p>{ballot.meaningOfYes}</p>}
@@ -156,3 +157,12 @@ function Votes({ ballot }: { readonly ballot: Ballot }) {
 
 const nameOfVoter = ({ delegation, vote }: Ballot["eligibleDelegations"][number]): string =>
   vote?.source === "READ_IN" ? t("sheet.saidAloud", { name: nameOf(delegation) }) : nameOf(delegation);
+
+interface Titles {
+  readonly title: string;
+  readonly languages: readonly { readonly locale: string; readonly title: string | null }[];
+}
+
+/** The sheet has the title that was voted on, without later corrigenda. */
+const votedTitle = ({ title, languages }: Titles): string =>
+  languages.find((one) => one.locale === locale())?.title ?? title;
