@@ -150,7 +150,7 @@ function Timing({ ballot }: { readonly ballot: Ballot }) {
   const ends = ballot.state === "OPEN" || isLocking ? ballot.closesAt : null;
   // At zero, the ballot is closed only when the server says so.
   const isOver = useSecondsUntil(ends) === 0;
-  const isDropped = useIsDeadlineDropped(ballot.id);
+  const isDropped = useIsDeadlineDropped(ballot.id, isOver);
   const addMinute = (): unknown =>
     extend.run({ input: { ballotId: ballot.id, seconds: 60, idempotencyKey: extend.key() } });
   return (
