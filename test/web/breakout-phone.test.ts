@@ -28,7 +28,7 @@ describeInBrowser("a breakout on the delegate page", () => {
   let table: BreakoutRoundTable;
   beforeAll(async () => {
     environment = await openEnvironment();
-    table = await BreakoutRoundTable.open(environment, [...AFRICAN_COUNTRIES.slice(0, 29), "zm"]);
+    table = await BreakoutRoundTable.open(environment, [...AFRICAN_COUNTRIES.slice(0, 28), "sd", "zm"]);
   });
   beforeEach(() => table.nextItem());
   afterEach(() => expect(environment.errors).toEqual([]));

@@ -191,11 +191,15 @@ describeInBrowser("the wall of a split with a plan", () => {
       await says("Few", "wall.voteOpen");
     });
 
-    await step("only its own card puts a text whose change it would drop", async () => {
-      const label = t("regionStep.do.vote", { count: 1 });
-      await press(button(card("Mixed"), `${label} …`));
-      await expectText(dialog, t("proposals.before.vote", { count: 1 }));
-      await press(button(dialog, label));
+    await step("a text waits until its proposal is worded or declined", async () => {
+      await card("Mixed")
+        .getByRole("link", { name: t("obstacle.proposals.do") })
+        .waitFor();
+      const fields = "recommendations { waitingProposals { id } }";
+      const { recommendations } = await read(chair, "roundTable", at("Mixed").roundTableId, fields);
+      for (const { id } of recommendations.flatMap(({ waitingProposals }) => waitingProposals))
+        await change(chair, "declineProposal", { proposalId: id });
+      await press(button(card("Mixed"), t("regionStep.do.vote", { count: 1 })));
       await says("Mixed", "wall.voteOpen");
       await vote("Mixed");
     });

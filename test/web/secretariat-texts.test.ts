@@ -140,7 +140,7 @@ describeInBrowser("texts on the secretariat page", () => {
     });
 
     await step("but not a draft that somebody has changed since", async () => {
-      const publish = dialog().getByRole("button", { name: "Publish them for good" });
+      const publish = dialog().getByRole("button", { name: /^Publish without/ });
       await changeConclusions();
       await publish.click();
       await dialog().getByText("Somebody else was faster", { exact: false }).waitFor();

@@ -131,7 +131,7 @@ export class ConclusionsResolver {
   @FieldResolver(() => String, {
     nullable: true,
     description:
-      "The whole document in one language; null if a recommendation has no conformed translation into that language.",
+      "The whole document as adopted, without corrigenda, in one language; null if a recommendation has no conformed translation into that language.",
   })
   text(
     @Root() { document }: ConclusionsObject,
@@ -145,7 +145,8 @@ export class ConclusionsResolver {
 export class ConclusionsItemResolver {
   @shareable
   @FieldResolver(() => String, {
-    description: "The title in one language, or the original title if there is no conformed translation.",
+    description:
+      "The title as adopted, without corrigenda, in one language, or the original title if there is no conformed translation.",
   })
   title(@Root() item: ConclusionsItem, @Arg("locale", () => Locale, LANGUAGE) locale: Locale | null): string {
     return titleIn(item, locale);
@@ -154,7 +155,8 @@ export class ConclusionsItemResolver {
   @shareable
   @FieldResolver(() => String, {
     nullable: true,
-    description: "The text in one language; null if there is no conformed translation into that language.",
+    description:
+      "The text as adopted, without corrigenda, in one language; null if there is no conformed translation into that language.",
   })
   text(
     @Root() { texts, originalLocale }: ConclusionsItem,

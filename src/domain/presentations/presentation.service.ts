@@ -31,6 +31,7 @@ export class PresentationService {
   async set(viewer: Viewer, input: SetPresentationInput): Promise<Presentation> {
     const agendaItemId = requireId(input.agendaItemId);
     const { expectedVersion } = input;
+    if (input.abstract != null) requireAbstractText(input.abstract);
     const speakers = input.speakers && requireSpeakers(input.speakers);
     return this.transactions.run(viewer, async (tx) => {
       const { roundTable, admission } = await lockRow(tx, viewer, AgendaItem, agendaItemId);
@@ -84,13 +85,15 @@ export function publishChange(tx: Transaction, { id, roundTableId }: Pick<Presen
   tx.publish(PresentationChangedEvent, roundTableId, { presentationId: id });
 }
 
+const requireAbstractText = (abstract: string): string => requireText("abstract", abstract, 5_000);
+
 function requireAbstract(
   input: SetPresentationInput,
   current: Presentation | null,
 ): Pick<Presentation, "abstract" | "abstractTranslations"> {
   const { abstract = current?.abstract, abstractTranslations } = input;
   if (abstract != null && abstractTranslations === undefined && current)
-    return { abstract: requireText("abstract", abstract, 5_000), abstractTranslations: current.abstractTranslations };
+    return { abstract: requireAbstractText(abstract), abstractTranslations: current.abstractTranslations };
   const translations = abstractTranslations ?? [];
   const languages = translations.map(({ locale }) => locale);
   requireDistinct("abstractTranslations", languages, "Send at most one translation for each language.");
@@ -101,7 +104,7 @@ function requireAbstract(
     requireText("abstractTranslations", text, 5_000),
   ]);
   return {
-    abstract: abstract == null ? null : requireText("abstract", abstract, 5_000),
+    abstract: abstract == null ? null : requireAbstractText(abstract),
     abstractTranslations: Object.fromEntries(texts) as Translations,
   };
 }

@@ -61,15 +61,16 @@ export class FollowUpService {
   }
 
   /** Changes an action of the viewer's country. A retry changes nothing. */
-  change(viewer: Viewer, { actionId, expectedVersion, ...input }: ChangeActionInput): Promise<Action> {
+  async change(viewer: Viewer, { actionId, expectedVersion, ...input }: ChangeActionInput): Promise<Action> {
+    const sent = {
+      ...(input.text != null && { text: requireActionText(input.text) }),
+      ...(input.agency !== undefined && { agency: requireAgency(input.agency) }),
+      ...(input.dueOn !== undefined && { dueOn: input.dueOn }),
+    };
     return this.transactions.run(viewer, async (tx) => {
       const action = await lockAction(tx, viewer, actionId);
       const { id, version, text, agency, dueOn } = action;
-      const values = requireValues({
-        text: input.text ?? text,
-        agency: input.agency === undefined ? agency : input.agency,
-        dueOn: input.dueOn === undefined ? dueOn : input.dueOn,
-      });
+      const values = { text, agency, dueOn, ...sent };
       if (text === values.text && agency === values.agency && dueOn === values.dueOn) return action;
       // With the action in `objects`, the client can show the words of the colleague.
       requireVersion(expectedVersion, version, [action]);
@@ -151,8 +152,11 @@ async function lockAction(tx: EntityManager, viewer: Viewer, actionId: string): 
 }
 
 function requireValues({ text, agency, dueOn }: ActionContent): Pick<Action, "text" | "agency" | "dueOn"> {
-  return { text: requireText("text", text, 2_000), agency: optionalText("agency", agency, 300), dueOn: dueOn ?? null };
+  return { text: requireActionText(text), agency: requireAgency(agency), dueOn: dueOn ?? null };
 }
+
+const requireActionText = (text: string): string => requireText("text", text, 2_000);
+const requireAgency = (agency: string | null | undefined): string | null => optionalText("agency", agency, 300);
 
 function optionalText(field: string, value: string | null | undefined, maximum: number): string | null {
   return value == null || value.trim() === "" ? null : requireText(field, value, maximum);

@@ -117,7 +117,11 @@ export class AmendmentService {
       if (amendment.parentId === null && (await isChairsText(tx, recommendation)))
         refuseState("CHAIRS_TEXT", recommendation, "The round table decides on amendments to a chair's text.");
       requireOpen(roundTable);
-      requireState(amendment, AmendmentState.IN_ORDER, "Sponsors can accept it only while it is IN_ORDER.");
+      requireState(
+        amendment,
+        AmendmentState.IN_ORDER,
+        "Sponsors can accept it only while it is IN_ORDER. The chair uses ruleOnAmendment.",
+      );
       await requireAmendable(tx, recommendation);
       await requireNoSubAmendments(tx, amendment);
       await requireApplicable(tx, recommendation, amendment);

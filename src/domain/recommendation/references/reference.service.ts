@@ -99,7 +99,7 @@ function requireCorrections(text: CitingText, requested: readonly ReferenceCorre
       refuseInput(
         "REFERENCE_NEEDS_WORDS",
         "targetParagraphId",
-        "No number alone leads to that paragraph. Choose one on the level that the reference cites, or amend its words.",
+        "No number alone leads to that paragraph, or it was deleted. Choose one on the level that the reference cites, keep the number with `isKept`, or amend its words.",
       );
     return { ...found, targetId, ordinals, isKept: false };
   });
