@@ -277,7 +277,9 @@ describe("reactions to a comment", () => {
     let seenByObserver: any[] = [];
     const change = async (): Promise<void> => {
       const { comment } = await kenya!.mutate("editComment", { commentId, body: "Changed." }, "comment { editedAt }");
-      await expectSuccess(zambia!.mutate("supportComment", { commentId, isSupported: true, seenWordingAt: comment.editedAt }));
+      await expectSuccess(
+        zambia!.mutate("supportComment", { commentId, isSupported: true, seenWordingAt: comment.editedAt }),
+      );
       for (const name of ["resolveComment", "resolveComment", "reopenComment"])
         await expectSuccess(kenya!.mutate(name, { commentId }));
     };

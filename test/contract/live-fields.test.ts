@@ -24,7 +24,9 @@ it("each field under RoundTable is @shareable, or liveRoundTable refuses it with
 it("the turnout of a secret ballot makes liveMyRoundTable read neither votes nor places", () => {
   const reads = (kind: string) => {
     const payload = kind.startsWith("MOTION_") ? { ballotEventKind: "TURNOUT_CHANGED" } : {};
-    return [ownVotesAt(SOME_UUID).isChangedBy, conferenceScope(SOME_UUID).movesPeople].map((test) => test({ kind, payload } as never));
+    return [ownVotesAt(SOME_UUID).isChangedBy, conferenceScope(SOME_UUID).movesPeople].map((test) =>
+      test({ kind, payload } as never),
+    );
   };
   expect(["TURNOUT_CHANGED", "MOTION_TURNOUT_CHANGED", "VOTE_CAST"].map(reads)).toEqual([
     [false, false],

@@ -132,7 +132,9 @@ function valueFinder(sources) {
   const ownValues = (path, key) => propertiesOf(path).flatMap(([name, value]) => (name === key ? [value] : []));
   const importsOf = (path) =>
     [...sources.get(path).matchAll(/from ["'](\.\/[^"']+)\.js["']/g)].flatMap(([, name]) =>
-      [".ts", ".tsx"].map((ending) => join(dirname(path), name + ending)).filter((other) => buildsInput(sources.get(other) ?? "")),
+      [".ts", ".tsx"]
+        .map((ending) => join(dirname(path), name + ending))
+        .filter((other) => buildsInput(sources.get(other) ?? "")),
     );
   const buildsInput = (text) => /Input\b/.test(text) && !/\wDocument\b/.test(text);
   return (path, key) => {

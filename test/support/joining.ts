@@ -36,14 +36,8 @@ export async function joiningAt(server: Target, secretariat: Client, conferenceI
   const { code } = (await read(secretariat, "conference", conferenceId, "joining { code }")).joining;
   const phone = visitor(server);
   const waiting = async (): Promise<any[]> =>
-    (
-      await read(
-        secretariat,
-        "conference",
-        conferenceId,
-        "joinRequests { id number name obstacle country { code } }",
-      )
-    ).joinRequests;
+    (await read(secretariat, "conference", conferenceId, "joinRequests { id number name obstacle country { code } }"))
+      .joinRequests;
   const ask = async (
     countryCode: string,
     name = `Person of ${countryCode}`,

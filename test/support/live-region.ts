@@ -22,7 +22,12 @@ export function region(facts: Record<string, any> = {}): any {
     state: facts.state ?? "OPEN",
     secretObstacle: facts.secretObstacle,
     splitEndsAt: facts.splitEndsAt ?? null,
-    quorum: { presentCount: present, withoutVoteCount: facts.withoutVote ?? 0, requiredCount: 25, isMet: present >= 25 },
+    quorum: {
+      presentCount: present,
+      withoutVoteCount: facts.withoutVote ?? 0,
+      requiredCount: 25,
+      isMet: present >= 25,
+    },
     appointments: facts.hasLead ? [{ role: "VICE_CHAIR" }] : [{ role: "RAPPORTEUR" }],
     conference: {
       ruleSet: { minimumSponsors: facts.minimumSponsors ?? 1, quorum: { at: quorumAt }, bodies: [body] },
@@ -62,7 +67,13 @@ export function text(id: string, { words = id, changes = [], languages = [], ...
     state: "PROPOSED",
     isChairsText: false,
     sponsors: [{}],
-    currentVersion: { number: 1, languages, shiftedReferences: [], correctedParagraphs: paragraphs, original: paragraphs },
+    currentVersion: {
+      number: 1,
+      languages,
+      shiftedReferences: [],
+      correctedParagraphs: paragraphs,
+      original: paragraphs,
+    },
     waitingProposals: [],
     ballots: [],
     votingOrder: changes.map((amendment) => ({ amendment })),

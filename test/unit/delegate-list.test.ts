@@ -10,7 +10,13 @@ const DELEGATIONS = [
   ...["ZM", "KE", "CI", "FR", "KR", "CG", "CD", "CH", "TR", "BO", "US"].map(country),
   { country: null, names: ["European Union"] },
 ];
-const NONE: ListAnswers = { columns: new Map(), functions: new Map(), languages: new Map(), countries: new Map(), countryFromAbove: null };
+const NONE: ListAnswers = {
+  columns: new Map(),
+  functions: new Map(),
+  languages: new Map(),
+  countries: new Map(),
+  countryFromAbove: null,
+};
 
 function read(lines: string | readonly string[], answers: Partial<ListAnswers> = {}) {
   const text = typeof lines === "string" ? lines : lines.join("\n");

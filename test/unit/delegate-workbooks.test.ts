@@ -9,7 +9,13 @@ import { readSheets } from "../../src/domain/accreditation/delegate-list/workboo
 import { textCell, withHiddenSheet, withRows, workbookOf } from "../support/workbooks.js";
 
 const DELEGATIONS = ["ZM", "KE", "US", "MA"].map((country) => ({ country, names: [] }));
-const NONE: ListAnswers = { columns: new Map(), functions: new Map(), languages: new Map(), countries: new Map(), countryFromAbove: null };
+const NONE: ListAnswers = {
+  columns: new Map(),
+  functions: new Map(),
+  languages: new Map(),
+  countries: new Map(),
+  countryFromAbove: null,
+};
 const HEADINGS = ["Country", "Name", "Function"];
 const ADA = [HEADINGS, ["Zambia", "Ada", "Adviser"]];
 const BEN = [HEADINGS, ["Kenya", "Ben", "Delegate"]];

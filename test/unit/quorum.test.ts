@@ -35,7 +35,12 @@ describe("the message about a quorum", () => {
   it("takes its base from the rules, and counts as present only those who may vote", () => {
     const there = { members: 10, present: 6, accredited: 4, accreditedPresent: 3, entitledPresent: 2 };
     expect(countQuorum(HALF, there)).toEqual({ basis: "MEMBERS", base: 10, present: 2, required: 6, withoutVote: 4 });
-    expect(countQuorum({ ...HALF, basis: "ACCREDITED" }, there)).toMatchObject({ base: 4, present: 2, required: 3, withoutVote: 1 });
+    expect(countQuorum({ ...HALF, basis: "ACCREDITED" }, there)).toMatchObject({
+      base: 4,
+      present: 2,
+      required: 3,
+      withoutVote: 1,
+    });
     expect(quorumMessage(countQuorum(HALF, there))).toBe(
       "Quorum: 2 of 10 present, 6 required. Present without the right to vote, and not counted: 4. Four more delegations must check in or get that right.",
     );

@@ -11,7 +11,13 @@ const DELEGATIONS = [
  * columns.
  */
 function read(text: string): string[] {
-  const answers = { columns: new Map(), functions: new Map(), languages: new Map(), countries: new Map(), countryFromAbove: null };
+  const answers = {
+    columns: new Map(),
+    functions: new Map(),
+    languages: new Map(),
+    countries: new Map(),
+    countryFromAbove: null,
+  };
   const reading = readDelegateList(text, DELEGATIONS, answers);
   if ("kind" in reading) return [reading.message];
   if (!reading.people) return reading.columns.flatMap(({ heading, content }) => (content === null ? heading : []));

@@ -97,7 +97,9 @@ const text = (more: object = {}): any => ({
   ...more,
 });
 const changed = text({ ballots: [objected], currentVersion: { number: 2, shiftedReferences: [], languages: [] } });
-const untranslated = text({ currentVersion: { number: 1, shiftedReferences: [], languages: [{ locale: "FR", conformity: "DRAFT" }] } });
+const untranslated = text({
+  currentVersion: { number: 1, shiftedReferences: [], languages: [{ locale: "FR", conformity: "DRAFT" }] },
+});
 
 /** Returns the next step, with the places of the texts that it concerns. */
 function stepFor(list: any[], intent: Record<string, number> = {}, hasLanguageGate = false): string | null {

@@ -125,7 +125,11 @@ describe("the texts of a region", () => {
       { texts: [text("a", { currentVersion: { number: 2, languages: [], shiftedReferences: [{}] } })] },
       "nothing, waiting: references",
     ],
-    ["wait for enough who may vote", { present: 20, withoutVote: 9, texts: [text("a")] }, "nothing, waiting: quorum withoutVote"],
+    [
+      "wait for enough who may vote",
+      { present: 20, withoutVote: 9, texts: [text("a")] },
+      "nothing, waiting: quorum withoutVote",
+    ],
     ["go to a vote after an objection", { hasLead: true, texts: [objected] }, "voteOnTexts, waiting: undecided ready"],
     [
       "are not put again and again where only consensus is allowed",

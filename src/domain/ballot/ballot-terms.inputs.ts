@@ -1,5 +1,5 @@
 import { Field, ID, InputType, Int } from "type-graphql";
-import { OPENED_VERSION } from "../recommendation/versions/version-guards.js";
+import { OPENED_VERSION } from "../recommendation/recommendation.inputs.js";
 import { BallotMode, Majority, TallyVisibility } from "./ballot.enums.js";
 
 /** How delegations decide, whatever the ballot is on. */

@@ -20,7 +20,7 @@ import { RoundTable } from "../round-table/round-table.entity.js";
 import { Ballot } from "./ballot.entity.js";
 import { ballotById, ballotsOf, countsIn, decisionOf, ownVote, voteJustCast, votesOf } from "./ballot.loaders.js";
 import * as policy from "./ballot.policy.js";
-import { shownExplanation, shownOutcome } from "./decisions/decision.rules.js";
+import { shownExplanation, shownOutcome } from "./outcome.rules.js";
 import { provenRoll } from "./eligible-delegation.loaders.js";
 import { DecisionProofObject } from "./proof.types.js";
 import { proofObject, tallyOf } from "./proof.js";

@@ -1,3 +1,4 @@
+import type { Transactions } from "../../event-log/transactions.js";
 import { reachable } from "../../platform/graphql/node.js";
 import { Congestion } from "../../platform/kernel/congestion.js";
 import type { DomainModule } from "../domain-module.js";
@@ -144,13 +145,7 @@ export const ballotModule: DomainModule = {
         new DecisionRecountResolver(),
         new SecretBallotResolver(secretVoting, keys, sealing),
         new SecretBallotObstacleResolver(sealing),
-        new ProcedureMutations(
-          new ConsensusService(transactions),
-          new RollCallVoteService(transactions),
-          new ReadInVoteService(transactions),
-          new VoteIntentionService(transactions),
-          new AnnulmentService(transactions),
-        ),
+        procedureMutations(transactions),
         new BallotProcedureResolver(),
         new AnnulmentResolver(),
         new ConsensusObjectionResolver(),
@@ -173,3 +168,13 @@ export const ballotModule: DomainModule = {
     };
   },
 };
+
+function procedureMutations(transactions: Transactions): ProcedureMutations {
+  return new ProcedureMutations(
+    new ConsensusService(transactions),
+    new RollCallVoteService(transactions),
+    new ReadInVoteService(transactions),
+    new VoteIntentionService(transactions),
+    new AnnulmentService(transactions),
+  );
+}

@@ -1,6 +1,6 @@
 import { Field, ID, InputType, Int } from "type-graphql";
 import { OPENED_WORDING } from "../recommendation/amendments/amendment-guards.js";
-import { OPENED_VERSION } from "../recommendation/versions/version-guards.js";
+import { OPENED_VERSION } from "../recommendation/recommendation.inputs.js";
 
 @InputType({ description: "Input for agreeing an amendment." })
 export class AgreeAmendmentInput {

@@ -1,5 +1,5 @@
 import type { Transaction } from "../../event-log/transactions.js";
-import { DomainError } from "../../platform/graphql/domain-errors.js";
+import type { DomainError } from "../../platform/graphql/domain-errors.js";
 import { requireDistinct } from "../../platform/graphql/input.js";
 import type { Locale } from "../../platform/graphql/locale.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";

@@ -60,10 +60,7 @@ export class ConferenceJoiningResolver {
     description:
       "The up to 1,000 people who wait to be admitted, the oldest request first. No event announces a request, so ask every few seconds. Null unless the viewer belongs to the secretariat.",
   })
-  async joinRequests(
-    @Root() { id }: Conference,
-    @Ctx() context: Context,
-  ): Promise<JoinRequest[] | null> {
+  async joinRequests(@Root() { id }: Conference, @Ctx() context: Context): Promise<JoinRequest[] | null> {
     if (!mayManage(await participationIn(context, id))) return null;
     return context.load(waitingRequestsOf, id);
   }

@@ -1,4 +1,4 @@
-import { Context } from "../../platform/graphql/context.js";
+import type { Context } from "../../platform/graphql/context.js";
 import { reachable } from "../../platform/graphql/node.js";
 import type { DomainModule } from "../domain-module.js";
 import { isAdmitted } from "../round-table/admission.policy.js";

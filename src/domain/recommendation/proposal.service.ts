@@ -16,7 +16,7 @@ import { lockRow, requireItemNotOver, requireOpen, type RoundTableAccess } from 
 import { limitRate } from "../round-table/limit-rate.js";
 import { requireLocale } from "../round-table/require-locale.js";
 import { isChairsText, requireProposer, requireStaffWriter } from "./chairs-text.js";
-import { ProposeDraftInput, TakeUpRecommendationInput } from "./recommendation.inputs.js";
+import type { ProposeDraftInput, TakeUpRecommendationInput } from "./recommendation.inputs.js";
 import { insertText, type NewText } from "./versions/insert-text.js";
 import { Recommendation, RecommendationState } from "./recommendation.entity.js";
 import { RecommendationProposedEvent, RecommendationTakenUpEvent } from "./recommendation.events.js";

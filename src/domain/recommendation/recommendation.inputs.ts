@@ -1,6 +1,9 @@
 import { Field, ID, InputType, Int } from "type-graphql";
 import { NewRecommendationInput } from "./text.inputs.js";
-import { OPENED_VERSION } from "./versions/version-guards.js";
+
+/** Describes a field that `openingGuard()` checks. */
+export const OPENED_VERSION =
+  "The number of the version that the sender has read. If omitted, the first one, with the round table's decisions and the sender's own changes. Another one gives NEW_VERSION.";
 
 @InputType({ description: "Input for withdrawing a recommendation." })
 export class WithdrawRecommendationInput {

@@ -12,7 +12,7 @@ import { ownDelegationIds, type Recorder, type RoomBatch } from "../round-table/
 import { isEntered, replaceEntries } from "../spoken-entries/write-entries.js";
 import type { StrawPoll } from "./straw-poll.entity.js";
 import { StrawPollAnsweredEvent } from "./straw-poll.events.js";
-import { AnswerStrawPollInput } from "./straw-poll.inputs.js";
+import type { AnswerStrawPollInput } from "./straw-poll.inputs.js";
 import { strawPollById } from "./straw-poll.loaders.js";
 import { optionsOf } from "./straw-poll.rules.js";
 

@@ -1,7 +1,7 @@
 /** Checks the words that the chair has typed for a straw poll, and stores those in other languages. */
 import type { Transaction } from "../../event-log/transactions.js";
 import { requireDistinct, requireText } from "../../platform/graphql/input.js";
-import { Locale } from "../../platform/graphql/locale.js";
+import type { Locale } from "../../platform/graphql/locale.js";
 import { refuseInput } from "../refusals.js";
 import { lockTranslations, storeTranslations } from "../translation/stored-translations.js";
 import { publishTranslations } from "../translation/translation.events.js";

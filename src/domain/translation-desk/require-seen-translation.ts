@@ -3,9 +3,9 @@ import { languageTag } from "../../platform/graphql/locale.js";
 import { normalizeText, visibleText } from "../../platform/kernel/text.js";
 import { joinText } from "../recommendation/paragraphs.rules.js";
 
-import { Recommendation } from "../recommendation/recommendation.entity.js";
+import type { Recommendation } from "../recommendation/recommendation.entity.js";
 import type { FiledParagraph, SubmittedText } from "../recommendation/translations/translation-input.js";
-import { FileTranslationInput } from "../recommendation/translations/translation.inputs.js";
+import type { FileTranslationInput } from "../recommendation/translations/translation.inputs.js";
 import { type Guard, requireSeen } from "../require-seen.js";
 
 export interface FiledTranslation {

@@ -1,5 +1,5 @@
 import type { EntityManager } from "typeorm";
-import { shownExplanation, shownOutcome } from "../../domain/ballot/decisions/decision.rules.js";
+import { shownExplanation, shownOutcome } from "../../domain/ballot/outcome.rules.js";
 import type { Payload } from "../../event-log/declared-event.js";
 import { Ballot } from "../../domain/ballot/ballot.entity.js";
 import { Decision } from "../../domain/ballot/decisions/decision.entity.js";

@@ -19,7 +19,7 @@ import {
   requireBeforeClose,
   withLockedBallotAsChair,
 } from "../lock-ballot.js";
-import { DeadlineWatch } from "../schedule/deadline-watch.js";
+import type { DeadlineWatch } from "../schedule/deadline-watch.js";
 import { closeBallot } from "./close-ballot.js";
 import { Decision } from "./decision.entity.js";
 import { declareDecision } from "./declare-decision.js";

@@ -2,6 +2,7 @@ import { hasQuorum, requiredPresence } from "../../conference/rule-sets/quorum.r
 import type { MajorityRule, QuorumRule } from "../../conference/rule-sets/rule-set.rules.js";
 import { Outcome } from "../ballot.enums.js";
 import { baseOf, describeMajority, type Tally, type VoteCounts, votesNeeded } from "../majority.rules.js";
+import { VERDICT } from "../outcome.rules.js";
 
 /** All values that a decision is based on. */
 export interface DecisionInput {
@@ -78,27 +79,6 @@ export function withoutCounts(
   const again = outcome === Outcome.NO_QUORUM ? " The ballot may be run again." : "";
   return { outcome, quorum, explanation: `${VERDICT[outcome]}: ${turnout} ${presence}${again}` };
 }
-
-/** Proofs and the audit trail have a failed consensus as NOT_ADOPTED, although an objection rejects nothing. */
-export function shownOutcome({ outcome, objections }: StoredOutcome): Outcome {
-  return outcome === Outcome.NOT_ADOPTED && objections > 0 ? Outcome.NO_CONSENSUS : outcome;
-}
-
-/** Returns the stored explanation, beginning with the words for `shownOutcome()`. */
-export function shownExplanation(decision: StoredOutcome & Pick<Verdict, "explanation">): string {
-  const { outcome, explanation } = decision;
-  return explanation.replace(new RegExp(`^${VERDICT[outcome]}`), VERDICT[shownOutcome(decision)]);
-}
-
-type StoredOutcome = { readonly outcome: Outcome; readonly objections: number };
-
-const VERDICT: Record<Outcome, string> = {
-  [Outcome.NO_CONSENSUS]: "No consensus",
-  [Outcome.ADOPTED]: "Adopted",
-  [Outcome.NOT_ADOPTED]: "Not adopted",
-  [Outcome.NO_QUORUM]: "No decision",
-  [Outcome.ANNULLED]: "Annulled",
-};
 
 function explain(input: DecisionInput, outcome: Outcome, quorum: number): string {
   const presence = describeQuorum(input, quorum);

@@ -4,7 +4,7 @@ import { ENTITLED_DELEGATION } from "../../conference/delegations/delegation.pol
 import { refuseState } from "../../refusals.js";
 import { PRESENT_SEAT } from "../../round-table/quorum-status.js";
 import type { RoundTable } from "../../round-table/round-table.entity.js";
-import { QuorumNotMet } from "../../round-table/round-table.errors.js";
+import type { QuorumNotMet } from "../../round-table/round-table.errors.js";
 
 export interface SeatedMember {
   readonly id: string;

@@ -16,7 +16,7 @@ import type { Viewer } from "../../identity/viewer.policy.js";
 import { PRESENT_SEAT } from "../../round-table/quorum-status.js";
 import { BallotCall } from "./procedure.entity.js";
 import { AdmittedToBallotEvent, DelegationCalledEvent, DelegationsPassedOverEvent } from "./procedure.events.js";
-import { CallNextDelegationInput } from "./procedure.inputs.js";
+import type { CallNextDelegationInput } from "./procedure.inputs.js";
 import { type CallableDelegation, nextToCall } from "./roll-call-vote.rules.js";
 import { isEligible } from "./voter-checks.js";
 import { ErrorReason } from "../../error-reason.enums.js";

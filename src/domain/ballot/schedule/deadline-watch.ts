@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { Transactions } from "../../../event-log/transactions.js";
+import type { Transactions } from "../../../event-log/transactions.js";
 import { queryPrepared } from "../../../platform/database/prepared-statements.js";
 import { CountdownStoppedEvent } from "../ballot.events.js";
 import { isPastClose, lockBallot } from "../lock-ballot.js";
 import { publishBallotEvent } from "../publish-ballot-event.js";
-import { SealingService } from "../secret/sealing.service.js";
+import type { SealingService } from "../secret/sealing.service.js";
 
 /** Milliseconds by which a check may be late. After a longer silence, this server or its database was down. */
 const SLACK = 5_000;

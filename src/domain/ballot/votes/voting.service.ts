@@ -14,7 +14,7 @@ import type { Admission } from "../../round-table/admission.policy.js";
 import type { Ballot } from "../ballot.entity.js";
 import { AlreadyVoted, ModeMismatch } from "../ballot.errors.js";
 import { BallotMode, type VoteChoice } from "../ballot.enums.js";
-import { ChangeVoteInput, type VoteInput } from "../ballot.inputs.js";
+import type { ChangeVoteInput, VoteInput } from "../ballot.inputs.js";
 import type { BallotForVoting, DatedChoice, VoterStatus } from "../eligibility/voter-status.js";
 import { recordVotes, type VoteReceipt, type VoteRequest } from "./record-votes.js";
 import { requireMayVote, requireMayVoteNow } from "./voting-checks.js";

@@ -17,7 +17,7 @@ import { countedElsewhere, requireNotCounted } from "../counted-elsewhere.js";
 import type { IdeaTopic } from "../topics/idea-topic.entity.js";
 import { keysOf, lockBreakoutRow, requireOpenBreakout } from "../lock-breakout.js";
 import type { Ranking } from "./ranking.entity.js";
-import { NamePrioritiesInput } from "./ranking.inputs.js";
+import type { NamePrioritiesInput } from "./ranking.inputs.js";
 import { currentTopicIds, isDeleted } from "./ranking.rules.js";
 
 export type SentPriorities = Pick<NamePrioritiesInput, "topicIds" | "expectedTopicIds">;

@@ -21,11 +21,11 @@ import {
   AmendmentWithdrawnEvent,
   idsOf,
 } from "./amendment.events.js";
-import {
+import type {
   AcceptAmendmentInput,
-  type RuleOnAlternativesInput,
-  type RuleOnAmendmentInput,
-  type WithdrawAmendmentInput,
+  RuleOnAlternativesInput,
+  RuleOnAmendmentInput,
+  WithdrawAmendmentInput,
 } from "./amendment.inputs.js";
 import { AmendmentWithdrawal } from "./amendment-withdrawal.entity.js";
 import { handOverOpposition } from "./positions/stored-positions.js";

@@ -1,13 +1,13 @@
 /** The caller must have locked the recommendation, or have the write lock of the round table. */
 import type { EntityManager, FindOptionsWhere } from "typeorm";
 import type { Transaction } from "../../../event-log/transactions.js";
-import { ErrorReason } from "../../error-reason.enums.js";
+import type { ErrorReason } from "../../error-reason.enums.js";
 import { NoticeKind } from "../../notices/notice.entity.js";
 import { notifyDelegations } from "../../notices/notify-about-corrections.js";
 import { refuseState } from "../../refusals.js";
 import { forgetTranslations } from "../../translation/stored-translations.js";
 import type { Paragraph } from "../paragraphs.rules.js";
-import { Recommendation } from "../recommendation.entity.js";
+import type { Recommendation } from "../recommendation.entity.js";
 import { Proposal } from "./proposal.entity.js";
 import { ProposalLapseCause, ProposalState } from "./proposal.enums.js";
 import { ProposalEndedEvent } from "./proposal.events.js";

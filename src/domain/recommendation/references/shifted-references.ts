@@ -2,7 +2,7 @@ import type { Context } from "../../../platform/graphql/context.js";
 import { refuseState } from "../../refusals.js";
 import { paragraphNumbers } from "../numbering.rules.js";
 import type { Paragraph } from "../paragraphs.rules.js";
-import { Recommendation } from "../recommendation.entity.js";
+import type { Recommendation } from "../recommendation.entity.js";
 import { readOriginal } from "../versions/read-original.js";
 import type { RecommendationVersion } from "../versions/recommendation-version.entity.js";
 import type { ShiftedReferenceObject } from "./reference.types.js";

@@ -2,10 +2,6 @@ import type { EntityManager } from "typeorm";
 import type { Guard } from "../../require-seen.js";
 import type { Recommendation } from "../recommendation.entity.js";
 
-/** Describes a field that `openingGuard()` checks. */
-export const OPENED_VERSION =
-  "The number of the version that the sender has read. If omitted, the first one, with the round table's decisions and the sender's own changes. Another one gives NEW_VERSION.";
-
 /** Returns the guard `expectedVersion` of a step that rests on the words of a text. */
 export function versionGuard(text: Recommendation, sent: number | null | undefined, ifOmitted = 1): Guard {
   const refusal = { reason: "NEW_VERSION", state: text.state } as const;

@@ -2,7 +2,7 @@ import { type EntityManager, IsNull, LessThanOrEqual } from "typeorm";
 import type { Transactions } from "../../../event-log/transactions.js";
 import { NotFound, StaleVersion } from "../../../platform/graphql/domain-errors.js";
 import { requireId, requireText } from "../../../platform/graphql/input.js";
-import { Locale } from "../../../platform/graphql/locale.js";
+import type { Locale } from "../../../platform/graphql/locale.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import type { Viewer } from "../../identity/viewer.policy.js";

@@ -1,8 +1,8 @@
 import { type EntityManager, IsNull } from "typeorm";
 import { transactionQueue } from "../../../event-log/transaction-queue.js";
-import { Transaction, Transactions } from "../../../event-log/transactions.js";
+import type { Transaction, Transactions } from "../../../event-log/transactions.js";
 import { queryPrepared } from "../../../platform/database/prepared-statements.js";
-import { BatchQueue } from "../../../platform/kernel/batch-queue.js";
+import type { BatchQueue } from "../../../platform/kernel/batch-queue.js";
 import { outcomeOf, Refusal, refuse } from "../../../platform/kernel/refusal.js";
 import { Ballot } from "../../ballot/ballot.entity.js";
 
@@ -11,7 +11,7 @@ import { acquireRoundTableLock } from "../access.js";
 import { type Admission, mayPreside } from "../admission.policy.js";
 import { PRESENT_SEAT } from "../quorum-status.js";
 import { NotPresent } from "../round-table.errors.js";
-import { Seat } from "../seats/seat.entity.js";
+import type { Seat } from "../seats/seat.entity.js";
 import { RANKS } from "./attendance-call.rules.js";
 import { checkInDelegate } from "./presence.service.js";
 import { type PresenceRequest, recordPresence } from "./record-presence.js";

@@ -1,12 +1,12 @@
 import { type EntityManager, In, IsNull, Not } from "typeorm";
-import { Transaction } from "../../../event-log/transactions.js";
+import type { Transaction } from "../../../event-log/transactions.js";
 import type { Reader } from "../../../platform/database/merged-reads.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { AgendaItem } from "../agenda-items/agenda-item.entity.js";
 import { readCheckIns } from "../read-check-ins.js";
 import { RoundTable, RoundTableState } from "../round-table.entity.js";
 import { type CheckIn, isOpen } from "./check-ins.rules.js";
-import { EarlyCheckIn } from "./early-check-in.types.js";
+import type { EarlyCheckIn } from "./early-check-in.types.js";
 import { type CallEntry, entryEnding, recordAttendanceCall } from "./record-attendance-call.js";
 import { checkOutDelegates } from "./set-presence.js";
 
