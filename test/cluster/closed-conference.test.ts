@@ -63,7 +63,7 @@ const EXCEPTIONS = {
 
 it("no mutation makes a closed audit trail fail, or changes a result", async () => {
   const { conference, senders, ids, changes } = await buildScene();
-  expect(await closeTrail(conference)).toMatchObject({ code: 0 });
+  await closeUnfinished(conference, ids.consultationId);
   const result = await downloadRows(senders[0]!, "ballot-result", ids.ballotId);
   const outcomeOf = async (name: string): Promise<keyof typeof EXCEPTIONS | "refused"> => {
     if (EXCEPTIONS.notSent.includes(name)) return "notSent";
@@ -130,6 +130,17 @@ it("a closed conference takes nothing at a round table that never opened, and no
   await expectSuccess(secretariat.mutate("eraseText", { textId: commentId }));
   expect((await verifiedTrail(server, conference.id)).findings).toEqual([]);
 });
+
+/** Up to 0.6.0, a trail could close with an open consultation and unpublished conclusions. Both are hidden from the command. */
+async function closeUnfinished(conference: TestConference, consultationId: string) {
+  const set = (shift: string, published: string) =>
+    server.sql(`DO $$ BEGIN SET LOCAL session_replication_role = replica;
+      UPDATE consultation SET opened_at = opened_at + '${shift}', closes_at = closes_at + '${shift}' WHERE id = '${consultationId}';
+      UPDATE conclusions SET (published_at, published_by_id, hash) = (${published}) WHERE conference_id = '${conference.id}'; END $$`);
+  await set("-9 days", "now(), arranged_by_id, repeat('0', 64)");
+  expect(await closeTrail(conference)).toMatchObject({ code: 0 });
+  await set("9 days", "NULL, NULL, NULL");
+}
 
 async function closeTrail({ id, series }: TestConference) {
   const [{ number }] = await server.sql("SELECT number FROM conference WHERE id = $1", [id]);
@@ -206,7 +217,6 @@ async function buildScene() {
     rankingId: await openRanking(chair, breakoutId, 1),
     consultationId: await openConsultation(secretariat, conference.id),
   };
-  await secretariat.mutate("closeConsultation", { consultationId: ids.consultationId });
   const unopened = { roundTableId: conference.roundTableIds.get("americas") };
   const plenary = await openRoundTable(conference, "plenary", ["head-zm", "head-ng", "head-ca", "head-us"]);
   const translation = {

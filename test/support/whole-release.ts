@@ -50,7 +50,7 @@ export async function expectWhole(version: string, release: RestoredRelease): Pr
   try {
     const token = await new Client(server.url).accessToken(release.accessCodes["Chair"]!);
     const motions = await queryDatabase(release.databaseUrl, "SELECT id FROM ballot WHERE motion_id IS NOT NULL");
-    const motionBallotIds = isAtLeast(version, "0.7.0") ? [] : motions.map(({ id }) => id);
+    const motionBallotIds = isAtLeast("0.6.0", version) ? motions.map(({ id }) => id) : [];
     for (const { by, query, variables, data } of contents) {
       const sender = by ? await new Client(server.url).accessToken(release.accessCodes[by]!) : token;
       const response = await new Client(server.url, sender).send(query, variables);

@@ -10,6 +10,7 @@ import { describeInBrowser, expectAccessible, expectCount, expectText, openEnvir
 
 const LAPTOP = { width: 1366, height: 768 };
 const PHONE = { width: 360, height: 740 };
+const BILINGUAL = { workingLanguages: ["EN", "FR"] };
 const CITING = "1. Creates a desk.\n\n2. Requests a report on paragraph 1.";
 
 const press = (within, name) => within.getByRole("button", named(name)).first().click();
@@ -46,7 +47,7 @@ describeInBrowser("each screen leads on from what holds up a step", () => {
   };
 
   it("the wall and the lead's phone: a proposal in another language, and a broken reference", async () => {
-    const meeting = await openMeeting(environment.server, "ZM FR");
+    const meeting = await openMeeting(environment.server, "ZM FR", BILINGUAL);
     const { chair, heads, agendaItemId, roundTableId } = meeting;
     const lead = await admit(meeting, "KE");
     const { AFRICA: africa, EUROPE: europe } = await split(chair, agendaItemId);
@@ -85,13 +86,13 @@ describeInBrowser("each screen leads on from what holds up a step", () => {
   });
 
   it("the endorsing together, the merge and the publication", async () => {
-    const meeting = await meetAndReturn(environment.server, {}, [
+    const meeting = await meetAndReturn(environment.server, BILINGUAL, [
       ["KE", "A desk", CITING],
       ["FR", "One channel", "Decides that a case travels through one channel only."],
       ["JP", "Scam centres", "Calls for a joint operation against scam centres."],
     ]);
     const { chair, heads, conferenceId, roundTableId } = meeting;
-    const [desk, channel] = await meeting.texts();
+    const [desk, , channel] = await meeting.texts();
     await breakReference(chair, heads.FR, desk.id);
     const page = await visit(meeting.accessCode, `/table/${roundTableId}`);
     await page.getByLabel("Correction").waitFor();
@@ -130,17 +131,13 @@ describeInBrowser("each screen leads on from what holds up a step", () => {
     const ballotId = await meeting.openBallot({ mode: "RECORDED", closesAt });
 
     const phone = await visit(late.code, `/table/${roundTableId}`, PHONE);
-    await phone
-      .getByRole("tab", { name: "Text" })
-      .or(phone.getByRole("button", named("Text")))
-      .click();
+    await press(phone, "Read the text");
     const notice = phone.locator(".notice").filter({ hasText: "Check in first" });
     await notice.waitFor();
     await shot(phone, "absent");
     await press(notice, "Check in");
     await expectCount(notice, 0);
 
-    // The row is changed twice, so that the page sees the deadline pass before the server does.
     const moveDeadline = (time) =>
       environment.server.sql(`DO $$ BEGIN SET LOCAL session_replication_role = replica;
         UPDATE ballot SET opened_at = now() - interval '2 days', closes_at = ${time} WHERE id = '${ballotId}'; END $$`);

@@ -30,7 +30,7 @@ import {
 import type { Asked } from "../../features/delegation/asked.js";
 import { useOwnEvents } from "../../features/delegation/ballot-query.js";
 import { Tabs } from "./tabs.js";
-import { TextTab, useShownText } from "./text-tab.js";
+import { CheckInFirst, TextTab, useShownText } from "./text-tab.js";
 import { useAsked } from "./use-asked.js";
 import { type Layout, useReading } from "./use-reading.js";
 import { BallotsElsewhere } from "../../features/moving/calls-elsewhere.js";
@@ -114,6 +114,7 @@ export function DelegatePage({
           <section className="room-side" aria-label={t(`delegate.tab.${tab}`)}>
             {layout === "split" && tabs}
             <ErrorBoundary key={tab}>
+              {tab === "text" && layout !== "split" && <CheckInFirst viewer={viewer} />}
               {tab === "text" && <TextTab {...text} sentText={sentText} viewer={viewer} read={read} onEdit={stay} />}
               {tab === "agenda" && <Agenda viewer={viewer} read={read} onSent={showSent} />}
               {tab === "floor" && <FloorPanel viewer={viewer} item={currentItem(roundTable)} />}

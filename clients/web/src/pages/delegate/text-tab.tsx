@@ -35,12 +35,6 @@ export function TextTab({ textId, isRemoved, onEdit, ...props }: TextTabProps) {
   return (
     <>
       {textId && <TextNotice textId={textId} {...props} />}
-      {textId && mustCheckInFirst(props.viewer) && (
-        <div className="notice">
-          <p>{t("delegate.seat.first")}</p>
-          <CheckInButton roundTableId={props.viewer.roundTable.id} isMain />
-        </div>
-      )}
       {textId && !isRemoved ? (
         <TextPanel id={textId} viewer={props.viewer} onEdit={onEdit} key={textId} />
       ) : (
@@ -49,6 +43,15 @@ export function TextTab({ textId, isRemoved, onEdit, ...props }: TextTabProps) {
     </>
   );
 }
+
+/** For a text that fills the page. Beside "Now", that has the button. */
+export const CheckInFirst = ({ viewer }: { readonly viewer: Viewer }) =>
+  mustCheckInFirst(viewer) && (
+    <div className="notice">
+      <p>{t("delegate.seat.first")}</p>
+      <CheckInButton roundTableId={viewer.roundTable.id} isMain />
+    </div>
+  );
 
 interface TextNoticeProps {
   readonly textId: string;
