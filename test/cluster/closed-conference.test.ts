@@ -259,6 +259,7 @@ async function buildScene() {
     discardPrivateDraft: { draftId: await create(head, "createPrivateDraft", draft, "draft") },
     fileTranslation: { text: "Text.", recommendationId: await propose(table, "head-zm", draft) },
     forwardRecommendation: { recommendationId: table.recommendationId, agendaItemId: plenary.agendaItemId },
+    publishConclusions: { leftOutIds: [table.recommendationId, ids.recommendationId] },
     markParagraph: { expectedVersion: 1 },
     moveRecommendation: { ...plain, agendaItemId: otherItem.id },
     openBallot: { amendmentId: ids.amendmentId },

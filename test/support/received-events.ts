@@ -39,7 +39,7 @@ export function toReceivedEvent(event: any): ReceivedEvent {
 export async function eventsInLog(databaseUrl: string, topicId: string, after = 0): Promise<ReceivedEvent[]> {
   const rows = await query<Omit<ReceivedEvent, "at"> & { at: Date }>(
     databaseUrl,
-    `SELECT e.seq::int, e.kind, e.at,
+    `SELECT e.seq::int, coalesce(e.body->>'ballotEventKind', e.kind) AS kind, e.at,
        coalesce(c.body, e.body->>'present', CASE WHEN e.kind LIKE 'ADMISSION%' THEN e.body->>'participationId' END) AS about
      FROM live_event e LEFT JOIN comment c ON c.id = (e.body->>'commentId')::uuid
      WHERE e.topic_id = $1 AND e.seq > $2 ORDER BY e.seq`,

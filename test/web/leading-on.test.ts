@@ -67,9 +67,7 @@ describeInBrowser("each screen leads on from what holds up a step", () => {
     await expectAccessible(wall, "the wall");
     await shot(wall, "wall");
     await wall.getByRole("link", { name: "Word or decline" }).click();
-    await wall.getByRole("button", named("Decline")).first().waitFor();
-    await shot(wall, "proposal");
-    await press(wall, "Decline");
+    await press(wall, "Decline …");
     await press(wall.getByRole("dialog"), /^Decline/);
     await expectCount(wall.getByText("proposes a change in French"), 0);
     await decideText(chair, recommendationId);
@@ -102,7 +100,7 @@ describeInBrowser("each screen leads on from what holds up a step", () => {
 
     const own = { recommendationId: channel.id, expectedVersion: 1, locale: "FR", text: "Un seul canal" };
     await change(heads.FR, "proposeInOwnLanguage", own);
-    const desktop = await visit(meeting.accessCode, `/conference/${conferenceId}/merge`);
+    const desktop = await visit(meeting.accessCode, `/conference/${conferenceId}/texts/merge`);
     for (const title of ["One channel", "Scam centres"]) await desktop.getByRole("checkbox", { name: title }).check();
     await desktop.getByText("Settle the open changes of this text first").getByRole("link").waitFor();
     await shot(desktop, "merge");
@@ -127,7 +125,7 @@ describeInBrowser("each screen leads on from what holds up a step", () => {
     const late = await admit(meeting, "KE");
     const entries = [{ delegationId: await delegationIdOf(late.client), isPresent: false }];
     await change(chair, "callAttendance", { roundTableId, entries });
-    const closesAt = new Date(Date.now() + 3_600_000).toISOString();
+    const closesAt = new Date(Date.now() + 600_000).toISOString();
     const ballotId = await meeting.openBallot({ mode: "RECORDED", closesAt });
 
     const phone = await visit(late.code, `/table/${roundTableId}`, PHONE);
@@ -135,7 +133,7 @@ describeInBrowser("each screen leads on from what holds up a step", () => {
     const notice = phone.locator(".notice").filter({ hasText: "Check in first" });
     await notice.waitFor();
     await shot(phone, "absent");
-    await press(notice, "Check in");
+    await press(phone, "Check in");
     await expectCount(notice, 0);
 
     const moveDeadline = (time) =>
@@ -144,7 +142,7 @@ describeInBrowser("each screen leads on from what holds up a step", () => {
     const page = await visit(meeting.accessCode, `/table/${roundTableId}`);
     await page.locator(".timing .clock").waitFor();
     await page.clock.install();
-    await page.clock.fastForward("02:00:00");
+    await page.clock.fastForward("10:00");
     await expectCount(page.locator(".timing .clock"), 0);
     await moveDeadline("now() - interval '1 day'");
     await expectText(page.locator(".timing"), /The server was down at the deadline/);

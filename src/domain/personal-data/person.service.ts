@@ -58,11 +58,12 @@ export class PersonService {
   }
 
   /** Null removes the id. */
-  setExternalId(viewer: Viewer, participationId: string, given: string | null): Promise<Participation> {
+  setExternalId(viewer: Viewer, participationId: string, given: string | null | undefined): Promise<Participation> {
     const id = requireId(participationId);
-    const externalId = given === null ? null : requireText("externalId", given, EXTERNAL_ID_LENGTH);
+    const externalId = given == null ? null : requireText("externalId", given, EXTERNAL_ID_LENGTH);
     return this.transactions.run(viewer, async (tx) => {
       const { person } = await lockPerson(tx, viewer, id);
+      if (given === undefined) refuseInput("VALUE_MISSING", "externalId", "Send the id, or null to remove it.");
       if (externalId !== null) {
         await requireNotAnonymised(tx, [id]);
         const holder = await tx.findOneBy(Participation, { conferenceId: person.conferenceId, externalId });

@@ -4,7 +4,6 @@ import { input, mutation, mutationResult, safeToRepeat } from "../../platform/gr
 import { Conference } from "../conference/conference.entity.js";
 import { Participation } from "../conference/participation.entity.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
-import { refuseInput } from "../refusals.js";
 import type { ErasureService } from "./erasure.service.js";
 import type { PersonService } from "./person.service.js";
 import { PersonalDataRecord } from "./personal-data.entity.js";
@@ -71,11 +70,7 @@ export class PersonalDataMutations {
     "Sets, changes or removes the id that a participant has in another system. Only the people of the secretariat may do this; API tokens give ids with `enrolDelegates`.",
   )
   async setExternalId(@input(SetExternalIdInput) input: SetExternalIdInput, @currentViewer viewer: Viewer) {
-    const {
-      participationId,
-      externalId = refuseInput("VALUE_MISSING", "externalId", "Send the id, or null to remove it."),
-    } = input;
-    const participation = await this.people.setExternalId(viewer, participationId, externalId);
+    const participation = await this.people.setExternalId(viewer, input.participationId, input.externalId);
     return SetExternalId.success({ participation });
   }
 

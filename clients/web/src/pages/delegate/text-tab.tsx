@@ -47,10 +47,10 @@ export function TextTab({ textId, isRemoved, onEdit, ...props }: TextTabProps) {
 /** For a text that fills the page. Beside "Now", that has the button. */
 export const CheckInFirst = ({ viewer }: { readonly viewer: Viewer }) =>
   mustCheckInFirst(viewer) && (
-    <div className="notice">
-      <p>{t("delegate.seat.first")}</p>
+    <>
+      <p className="notice">{t("delegate.seat.first")}</p>
       <CheckInButton roundTableId={viewer.roundTable.id} isMain />
-    </div>
+    </>
   );
 
 interface TextNoticeProps {
