@@ -78,9 +78,13 @@ describeInBrowser("each screen leads on from what holds up a step", () => {
     await press(phone, "Check the references");
     await phone.getByLabel("Correction").waitFor();
     await shot(phone, "lead-references");
+    const [box, choice] = await Promise.all(
+      [phone.locator(".references"), phone.getByLabel("Correction")].map((one) => one.boundingBox()),
+    );
+    expect(choice.x + choice.width).toBeLessThanOrEqual(box.x + box.width);
     await keepReference(phone);
     await expectCount(phone.getByLabel("Correction"), 0);
-    await change(chair, "openBallot", { recommendationId: recommendation.id, expectedVersion: 2 });
+    await change(chair, "openBallot", { recommendationId: recommendation.id, expectedVersion: 3 });
   });
 
   it("the endorsing together, the merge and the publication", async () => {
@@ -90,7 +94,7 @@ describeInBrowser("each screen leads on from what holds up a step", () => {
       ["JP", "Scam centres", "Calls for a joint operation against scam centres."],
     ]);
     const { chair, heads, conferenceId, roundTableId } = meeting;
-    const [desk, , channel] = await meeting.texts();
+    const [desk, scams, channel] = await meeting.texts();
     await breakReference(chair, heads.FR, desk.id);
     const page = await visit(meeting.accessCode, `/table/${roundTableId}`);
     await page.getByLabel("Correction").waitFor();
@@ -105,17 +109,17 @@ describeInBrowser("each screen leads on from what holds up a step", () => {
     await desktop.getByText("Settle the open changes of this text first").getByRole("link").waitFor();
     await shot(desktop, "merge");
 
-    await takeStep(page, /^Endorse 2 texts/);
-    for (const { ballots } of await meeting.texts())
-      for (const { id: ballotId } of ballots.filter(({ state }) => state === "OPEN"))
-        for (const step of ["closeBallot", "declareDecision"]) await change(chair, step, { ballotId });
-    const recommendationIds = (await meeting.texts()).flatMap(({ id, state }) => (state === "ENDORSED" ? id : []));
+    await takeStep(page, "Settle the open changes");
+    await page.getByRole("button", named("Decline …")).waitFor();
+
+    const recommendationIds = [scams.id];
+    await decideText(chair, scams.id);
     await change(chair, "arrangeConclusions", { conferenceId, expectedVersion: 0, recommendationIds, preamble: [] });
     await desktop.goto(desktop.url().replace(/merge$/, "conclusions"));
     await press(desktop, "Publish the conclusions …");
     await expectText(desktop.getByRole("dialog"), /One channel/);
     await shot(desktop, "publish");
-    await press(desktop.getByRole("dialog"), "Publish without this text");
+    await press(desktop.getByRole("dialog"), "Publish without these 2 texts");
     await desktop.getByRole("link", { name: "Open the conclusions" }).waitFor();
   });
 
