@@ -14,7 +14,6 @@ const BILINGUAL = { workingLanguages: ["EN", "FR"] };
 const CITING = "1. Creates a desk.\n\n2. Requests a report on paragraph 1.";
 
 const press = (within, name) => within.getByRole("button", named(name)).first().click();
-const shot = (page, name) => page.screenshot({ path: `/tmp/shots/${name}.png` }); // SHOT
 
 async function firstParagraphOf(client, recommendationId) {
   const fields = "currentVersion { paragraphs { paragraphId } }";
@@ -65,7 +64,6 @@ describeInBrowser("each screen leads on from what holds up a step", () => {
     const wall = await visit(meeting.accessCode, `/table/${roundTableId}`);
     await wall.getByRole("link", { name: "Check the references" }).waitFor();
     await expectAccessible(wall, "the wall");
-    await shot(wall, "wall");
     await wall.getByRole("link", { name: "Word or decline" }).click();
     await press(wall, "Decline …");
     await press(wall.getByRole("dialog"), /^Decline/);
@@ -74,10 +72,8 @@ describeInBrowser("each screen leads on from what holds up a step", () => {
 
     const phone = await visit(lead.code, `/table/${africa.roundTableId}`, PHONE);
     await phone.getByRole("button", named("Check the references")).waitFor();
-    await shot(phone, "lead");
     await press(phone, "Check the references");
     await phone.getByLabel("Correction").waitFor();
-    await shot(phone, "lead-references");
     const [box, choice] = await Promise.all(
       [phone.locator(".references"), phone.getByLabel("Correction")].map((one) => one.boundingBox()),
     );
@@ -98,7 +94,6 @@ describeInBrowser("each screen leads on from what holds up a step", () => {
     await breakReference(chair, heads.FR, desk.id);
     const page = await visit(meeting.accessCode, `/table/${roundTableId}`);
     await page.getByLabel("Correction").waitFor();
-    await shot(page, "endorse");
     await keepReference(page.getByRole("region", named("A desk")));
     await expectText(page.locator(".next-step"), /Endorse 3 texts/);
 
@@ -107,7 +102,6 @@ describeInBrowser("each screen leads on from what holds up a step", () => {
     const desktop = await visit(meeting.accessCode, `/conference/${conferenceId}/texts/merge`);
     for (const title of ["One channel", "Scam centres"]) await desktop.getByRole("checkbox", { name: title }).check();
     await desktop.getByText("Settle the open changes of this text first").getByRole("link").waitFor();
-    await shot(desktop, "merge");
 
     await takeStep(page, "Settle the open changes");
     await page.getByRole("button", named("Decline …")).waitFor();
@@ -118,7 +112,6 @@ describeInBrowser("each screen leads on from what holds up a step", () => {
     await desktop.goto(desktop.url().replace(/merge$/, "conclusions"));
     await press(desktop, "Publish the conclusions …");
     await expectText(desktop.getByRole("dialog"), /One channel/);
-    await shot(desktop, "publish");
     await press(desktop.getByRole("dialog"), "Publish without these 2 texts");
     await desktop.getByRole("link", { name: "Open the conclusions" }).waitFor();
   });
@@ -136,7 +129,6 @@ describeInBrowser("each screen leads on from what holds up a step", () => {
     await press(phone, "Read the text");
     const notice = phone.locator(".notice").filter({ hasText: "Check in first" });
     await notice.waitFor();
-    await shot(phone, "absent");
     await press(phone, "Check in");
     await expectCount(notice, 0);
 
@@ -150,6 +142,5 @@ describeInBrowser("each screen leads on from what holds up a step", () => {
     await expectCount(page.locator(".timing .clock"), 0);
     await moveDeadline("now() - interval '1 day'");
     await expectText(page.locator(".timing"), /The server was down at the deadline/);
-    await shot(page, "dropped");
   });
 });
