@@ -2,6 +2,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { fillIn, forgetIds, rememberIds } from "../../clients/playground/known-ids.js";
 import { readRoles } from "../../clients/playground/roles.mjs";
+import { asRead } from "../support/as-read.js";
 import { useServer } from "../support/server.js";
 import { step } from "../support/step.js";
 import type { Client } from "../support/client.js";
@@ -29,7 +30,7 @@ describe("the examples of the playground, run in order", () => {
     return Object.values(data)[0];
   };
   const succeed = async (who: string, name: string, change?: object): Promise<any> => {
-    const answer = await run(who, name, change);
+    const answer = await asRead(change ?? {}, (edits) => run(who, name, edits));
     expect([name, answer.__typename, answer.message]).toEqual([name, expect.stringMatching(/Success$/), undefined]);
     return answer;
   };
