@@ -270,7 +270,9 @@ describeInBrowser("the consultation page", () => {
 
   it("marks regional figures “at least”, and names other regions only beside a region", async () => {
     const { conferenceId, consultationId, codes, as } = await importConsultation(environment.server, KNOWN_ANSWERS);
-    await expectSuccess((await as("secretariat")).mutate("publishThemes", { consultationId, expectedVersion: 1 }));
+    await expectSuccess(
+      (await as("secretariat")).mutate("publishThemes", { consultationId, expectedVersion: 1, figures: "REGIONS" }),
+    );
     const page = await visitor(conferenceId, codes)("head-org", PHONE);
     await expectBars(page, "Themes", ["Training at least 12", "Databases at least 6"]);
     await expectTexts(question(page, "Themes").locator(".consultation-regions li"), ["Africa 12"]);

@@ -5,6 +5,7 @@ import { buildConference } from "../support/conference.js";
 import { openMotion, proposeStructuredText, voteAndDeclare } from "../support/motions.js";
 import { openRoundTable } from "../support/open-round-table.js";
 import { expectSuccess } from "../support/presentation.js";
+import { rulesWith } from "../support/rules.js";
 import { step } from "../support/step.js";
 import { structured } from "../support/structured-text.js";
 import { recommendationOf } from "../support/texts.js";
@@ -181,7 +182,8 @@ describeInBrowser("motions", () => {
   }, 120_000);
 
   it("and votes are offered only once some credentials are accepted, and name those that are pending", async () => {
-    const conference = await buildConference(environment.server, { africanDelegations: 2 });
+    const rules = rulesWith({ code: "ONE", quorum: { number: 1 } });
+    const conference = await buildConference(environment.server, { africanDelegations: 2, rules });
     const { id } = await openRoundTable(conference);
     const pending = await environment.server.sql(
       "UPDATE delegation SET credentials = 'PENDING' WHERE conference_id = $1 RETURNING id, country_code",
@@ -209,7 +211,7 @@ describeInBrowser("motions", () => {
     const secretariat = await conference.as("secretariat");
     const kenya = pending.find((one) => one.country_code === "KE");
     await secretariat.mutate("acceptCredentials", { delegationIds: [kenya!.id], reason: "In order." });
-    await dialog.getByRole("button", { name: "Cancel" }).click();
+    await page.keyboard.press("Escape");
     const warning = /cannot vote until the secretariat accepts their credentials: .?Zambia.?\./;
     await expectText(page.getByRole("tabpanel"), warning);
     await takeStep(page, "Vote on the text");

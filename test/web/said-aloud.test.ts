@@ -54,8 +54,7 @@ describeInBrowser("what is said aloud", () => {
       await dialog.waitFor({ state: "hidden" });
     };
 
-    await step("a check-in from home is shown before the opening, and none is asked for before the day", async () => {
-      await expectText(chair.locator(".step-note"), /Checked in before today.*Kenya \(/);
+    await step("a check-in from home is cleared, and none is asked for before the day", async () => {
       await change(staff, "callAttendance", { roundTableId, entries: [] });
       await expectText(chair.locator("#delegations-title"), /^1 present/);
       const dates = await read(staff, "conference", conferenceId, "startsOn endsOn");
