@@ -119,7 +119,7 @@ describe("a ranking", () => {
     const answers = heads.map((head) => head.mutate("namePriorities", { rankingId, topicIds: [ids[0]] }));
     await expectSuccess(africa.chair.mutate("closeRanking", { rankingId }));
     const accepted = (await Promise.all(answers)).filter(({ reason }) => reason !== "RANKING_CLOSED");
-    expect((await resultOf(rankingId))[0]).toEqual([1, "A", accepted.length]);
+    expect((await resultOf(rankingId))[0]).toEqual([accepted.length > 0 ? 1 : null, "A", accepted.length]);
   });
 });
 

@@ -28,7 +28,9 @@ beforeAll(() => {
 describe("the language", () => {
   it("also changes for messages that begin to load during the change", async () => {
     await Promise.all([setLanguage("fr"), loadMessages("refusals")]);
-    expect(t("refusal.AMENDMENTS_PENDING")).toBe("Il faut d’abord se prononcer sur ces amendements.");
+    expect(t("refusal.AMENDMENTS_PENDING")).toBe(
+      "Il faut d’abord régler les amendements et les modifications proposées.",
+    );
   });
 
   it("changes the messages and the direction of the page", async () => {
@@ -145,7 +147,7 @@ describe("the result of an action", () => {
     await loadMessages("refusals");
     const objects = [{ symbol: "AFR/R.1/A.1" }, { symbol: "AFR/R.1/A.2" }];
     expect(errorMessage("INVALID_STATE", { reason: "AMENDMENTS_PENDING", objects }, paris)).toBe(
-      "Il faut d’abord se prononcer sur ces amendements. (AFR/R.1/A.1 et AFR/R.1/A.2)",
+      "Il faut d’abord régler les amendements et les modifications proposées. (AFR/R.1/A.1 et AFR/R.1/A.2)",
     );
   });
 
