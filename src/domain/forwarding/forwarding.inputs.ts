@@ -45,7 +45,7 @@ export class MergeRecommendationsInput {
   @Field(() => [Int], {
     nullable: true,
     description:
-      "The number of the version of each recommendation that the sender has read, in the order of `recommendationIds`; all 1 if omitted. Another one gives `StaleVersion`.",
+      "The number of the version of each recommendation that the sender has read, in the order of `recommendationIds`; those with the first wording if omitted. Another one gives `StaleVersion`.",
   })
   expectedVersions?: number[] | null;
 

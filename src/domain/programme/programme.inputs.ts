@@ -14,8 +14,7 @@ export const MAXIMUM_TABLES = 200;
 export class SittingInput {
   @Field(() => ID, {
     nullable: true,
-    description:
-      "The sitting that is changed; omitted fields keep their values, and null removes one. Omit it to add a sitting.",
+    description: "The sitting that is changed. Omit it to add a sitting.",
   })
   id?: string | null;
 
@@ -101,8 +100,7 @@ const TITLE_LOCALE = {
 export class AgendaItemInput {
   @Field(() => ID, {
     nullable: true,
-    description:
-      "The item that is changed; omitted fields keep their values, and null removes one. Omit it to add an item.",
+    description: "The item that is changed. Omit it to add an item.",
   })
   id?: string | null;
 

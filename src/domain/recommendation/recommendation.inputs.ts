@@ -39,7 +39,8 @@ export class SponsorRecommendationInput {
 
   @Field(() => Int, {
     nullable: true,
-    description: "The number of the version that the delegation has read; 1 if omitted. Another one gives NEW_VERSION.",
+    description:
+      "The number of the version that the delegation has read; one with the first wording if omitted. Another one gives NEW_VERSION.",
   })
   expectedVersion?: number | null;
 

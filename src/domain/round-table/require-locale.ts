@@ -5,7 +5,7 @@ import { refuseInput } from "../refusals.js";
 
 /** Ends the description of a field that `requireLocale()` checks. */
 export const OMITTED_LOCALE =
-  "If omitted, it is EN or, unless that is a working language, the first one; words that are clearly in another language are then refused.";
+  "If omitted, it is EN if that is a working language, and otherwise the first one. Words that are clearly in another language are then refused.";
 
 /** Returns the language of words that somebody has typed at a round table. `sent`: the field `locale` of the input. */
 export async function requireLocale(

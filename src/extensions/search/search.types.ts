@@ -25,7 +25,7 @@ registerEnumType(SearchKind, {
         "A published conclusion of an earlier conference of the series, or of this one if the viewer is not admitted to its plenary.",
     },
     TOPIC: {
-      description: "A topic of a breakout, by its title in all languages. ",
+      description: "A topic of a breakout, by its title in all languages.",
     },
   },
 });
