@@ -23,7 +23,7 @@ interface DueBallot {
  * votes at its deadline. What no server has closed a moment later loses its deadline, and the chair closes it.
  */
 export class DeadlineWatch {
-  /** Since when this server has checked without a gap, by the clock of the database; null after a failure. */
+  /** Since when this server has checked without a gap, by the clock of the database; null after a gap or a failure. */
   private since: number | null = null;
   /** By the wall clock, because `performance.now()` stands still while a laptop sleeps. */
   private checkedAt = 0;
@@ -49,7 +49,9 @@ export class DeadlineWatch {
   async check<Result>(close: (ids: readonly string[]) => Promise<Result>): Promise<Result> {
     const { now, due } = await this.read();
     const hasGap = Date.now() > this.checkedAt + this.interval + SLACK;
-    const since = (this.since = hasGap ? now : Math.min(this.since ?? now, now));
+    // The gap may have begun after the database read its clock, so only the next check begins anew.
+    this.since = hasGap ? null : Math.min(this.since ?? now, now);
+    const since = this.since ?? Infinity;
     const { missingKeys } = this.secrecy;
     this.withoutKey = new Set(due.flatMap(({ id }) => (missingKeys.includes(id) || this.withoutKey.has(id) ? id : [])));
     const counts = ({ id, closesAt }: DueBallot): boolean => closesAt >= since && !this.withoutKey.has(id);
