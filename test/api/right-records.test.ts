@@ -3,6 +3,7 @@ import { describe, expect, it } from "@jest/globals";
 import { openBreakout, postIdea } from "../support/breakout.js";
 import { delegationIdOf } from "../support/drafting.js";
 import { eventually } from "../support/eventually.js";
+import { recountAfter } from "../support/recount.js";
 import { useServer } from "../support/server.js";
 import {
   attendedAt,
@@ -45,6 +46,16 @@ it("no consensus is asked of delegations that could not object, and the refusal 
   expect(await read(chair, "ballot", ballotId, "decision { presentCountAtClose recount { isConsistent } }")).toEqual({
     decision: { presentCountAtClose: 3, recount: { isConsistent: true } },
   });
+
+  // Release 0.6.0 opened such a ballot with Ghana among those present. The recount accepts that, but says so.
+  const recountWith = (count) =>
+    recountAfter(server, conferenceId, [
+      `UPDATE ballot SET present_at_open = ${count} WHERE id = '${ballotId}'`,
+      `UPDATE decision SET present_at_open = ${count}, proof_hash = NULL, roll_hash = NULL WHERE ballot_id = '${ballotId}'`,
+    ]);
+  const note = { ballotId, text: expect.stringMatching(/without a vote .* opening: 1\./) };
+  expect((await recountWith(3)).notes).not.toContainEqual(note);
+  expect(await recountWith(4)).toMatchObject({ findings: [], notes: expect.arrayContaining([note]) });
 });
 
 it("a deadline from before the start of the server, as in a backup, is dropped, and the others still vote", async () => {

@@ -50,9 +50,12 @@ function replayPresence(sheet: Sheet, ballot: BallotRow, decision: DecisionRow, 
   const participants = decision.countingVersion === 1 ? new Set<string>() : participantsOf(ballot);
   const eligible = new Set(ballot.roll.map((row) => row.delegation));
   const eligibleAtOpen = new Set(ballot.roll.flatMap((row) => (row.admittedAt === null ? row.delegation : [])));
-  // A ballot that was open during an upgrade has the count of its opening by the earlier rule.
-  const markedAtOpen = ballot.roll.filter((row) => row.presentAtOpen).length;
-  const countsAll = { presentAtOpen: ballot.presentAtOpen > markedAtOpen, presentAtClose: false };
+  const beyondMarks = ballot.presentAtOpen - ballot.roll.filter((row) => row.presentAtOpen).length;
+  const countsAll = { presentAtOpen: beyondMarks > 0, presentAtClose: false };
+  if (beyondMarks > 0 && decision.countingVersion >= 3)
+    sheet.note(
+      `Delegations without a vote that count as present at the opening: ${beyondMarks}. That is right only for a ballot that was open during the upgrade to 0.7.0.`,
+    );
   const moments = [
     { name: "opening", at: ballot.openedAt, count: ballot.presentAtOpen, mark: "presentAtOpen" },
     { name: "close", at: decision.decidedAt, count: decision.presentAtClose, mark: "presentAtClose" },
