@@ -325,6 +325,25 @@ describe("priorities", () => {
     expect(await room.record()).not.toContain("Peru");
   });
 
+  it("are shown to the person who entered them and to nobody else, and name what they replace", async () => {
+    const room = await openRoom();
+    const { rankingId, ports, data } = await room.rank();
+    await change(room.kenya, "namePriorities", { rankingId, topicIds: [ports] });
+    const first = { rankingId, topicIds: [ports], expectedTopicIds: [] };
+    await room.enter("namePriorities", "PE", first);
+    const shownTo = async (client, code) => {
+      const field = `myEnteredPriorities(delegationId: "${room.idOf(code)}") { id }`;
+      return (await readNode(client, rankingId, "Ranking", field)).myEnteredPriorities;
+    };
+    expect(await shownTo(room.chair, "PE")).toEqual([{ id: ports }]);
+    expect(await shownTo(room.chair, "KE")).toBeNull();
+    for (const other of [room.zambia, await room.addStaff("RAPPORTEUR")]) expect(await shownTo(other, "PE")).toBeNull();
+
+    const second = { rankingId, topicIds: [data], expectedTopicIds: [ports] };
+    expect(await room.enter("namePriorities", "PE", second)).toBe("OK");
+    expect(await room.enter("namePriorities", "PE", first)).toBe("ANSWER_CHANGED");
+  });
+
   it("can be entered again when their only topic was deleted", async () => {
     const room = await openRoom();
     const { rankingId, ports, data } = await room.rank();

@@ -35,7 +35,7 @@ export const REFUSED_FIELDS: readonly { readonly advice: string; readonly fields
       ...fieldsOf("Participation", "hasAccessCode externalId appointments identityLink translatedRoundTableIds"),
       ...fieldsOf("Poll", "myAnswer"),
       ...fieldsOf("Presentation", "myQuestions supportedQuestionIds preparedPolls mayRun"),
-      ...fieldsOf("Ranking", "ourPriorities ourEarlierPriorities hasOurChoiceLostTopic"),
+      ...fieldsOf("Ranking", "ourPriorities ourEarlierPriorities hasOurChoiceLostTopic myEnteredPriorities"),
       ...fieldsOf("Recommendation", "unreadCommentCount unreadCommentIds mayProposeCorrigendum lacksSecondPerson"),
       ...fieldsOf("RoundTable", "myAdmission earlyCheckIns translators summaryRecord lastReopening"),
       ...fieldsOf("Sitting", "isMine myBilateralTable"),

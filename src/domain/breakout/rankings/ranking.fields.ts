@@ -1,6 +1,8 @@
-import { Ctx, FieldResolver, ID, Int, Resolver, Root } from "type-graphql";
+import { Arg, Ctx, FieldResolver, ID, Int, Resolver, Root } from "type-graphql";
 import { type Context, joinKey } from "../../../platform/graphql/context.js";
+import { requireId } from "../../../platform/graphql/input.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
+import { admissionOf } from "../../round-table/admission.policy.js";
 import { spokenEntriesOn } from "../../spoken-entries/spoken-entry.loaders.js";
 import { Breakout } from "../breakout.entity.js";
 import * as load from "../breakout.loaders.js";
@@ -109,6 +111,23 @@ export class RankingResolver {
   })
   async ourEarlierPriorities(@Root() ranking: Ranking, @Ctx() context: Context): Promise<IdeaTopic[] | null> {
     return topicsIn(context, ranking, await earlierAnswer(context, ranking));
+  }
+
+  @FieldResolver(() => [IdeaTopic], {
+    nullable: true,
+    description:
+      "Like `ourPriorities`, for the answer of a delegation that the viewer has entered as staff; null if there is none, or somebody else sent it.",
+  })
+  async myEnteredPriorities(
+    @Root() ranking: Ranking,
+    @Ctx() context: Context,
+    @Arg("delegationId", () => ID, { description: "The delegation." }) sentId: string,
+  ): Promise<IdeaTopic[] | null> {
+    const delegationId = requireId(sentId);
+    const entry = (await context.load(spokenEntriesOn, ranking.id)).find((row) => row.delegationId === delegationId);
+    const admission = await admissionOf(context, ranking.roundTableId);
+    if (!entry || entry.enteredById !== admission?.participationId) return null;
+    return topicsIn(context, ranking, await context.load(load.answerBy, joinKey(ranking.id, delegationId)));
   }
 
   @FieldResolver(() => Boolean, {

@@ -39,7 +39,7 @@ export class NamePrioritiesInput {
   @Field(() => [ID], {
     nullable: true,
     description:
-      "The `ourPriorities` that these replace; empty for none. Others give ANSWER_CHANGED. If omitted, any are replaced.",
+      "The `ourPriorities` or `myEnteredPriorities` that these replace; empty for none. Others give ANSWER_CHANGED. If omitted, any are replaced.",
   })
   expectedTopicIds?: string[] | null;
 }

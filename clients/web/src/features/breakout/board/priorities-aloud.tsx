@@ -1,6 +1,7 @@
 import { use, useState } from "react";
-import { AloudNamePrioritiesDocument } from "../../../api/generated/said-aloud.js";
+import { AloudEnteredPrioritiesDocument, AloudNamePrioritiesDocument } from "../../../api/generated/said-aloud.js";
 import { t } from "../../../messages/messages.js";
+import { useApp } from "../../../parts/app-context.js";
 import type { Closable } from "../../../parts/forms/form-dialog.js";
 import { titleOf } from "../../../parts/round-table/topic-title.js";
 import { useSend } from "../../../parts/forms/use-send.js";
@@ -19,12 +20,19 @@ export function usePrioritiesAloud(): ChairAction {
 }
 
 function PrioritiesDialog({ ranking, onClose }: Closable & { readonly ranking: Ranking }) {
-  const { topics } = useBoard().breakout;
+  const { id: breakoutId, topics } = useBoard().breakout;
+  const { urql } = useApp().api;
   const send = useSend();
   const [ticked, setTicked] = useState<readonly string[]>([]);
   const chosen = topics.map(({ id }) => id).filter((id) => ticked.includes(id));
-  const naming = (topicIds: string[]) => (onBehalfOfId: string) =>
-    send(AloudNamePrioritiesDocument, { input: { rankingId: ranking.id, topicIds, onBehalfOfId } });
+  const naming = (topicIds: string[]) => async (onBehalfOfId: string) => {
+    // With this guard, an entry that is held up on its way cannot replace a later one.
+    const variables = { breakoutId, delegationId: onBehalfOfId };
+    const { data } = await urql.query(AloudEnteredPrioritiesDocument, variables, { requestPolicy: "network-only" });
+    const expectedTopicIds = data?.breakout?.ranking?.myEnteredPriorities?.map(({ id }) => id) ?? [];
+    const input = { rankingId: ranking.id, topicIds, expectedTopicIds, onBehalfOfId };
+    return send(AloudNamePrioritiesDocument, { input });
+  };
   return (
     <EntryDialog title={t("aloud.priorities")} enter={naming(chosen)} takeBack={naming([])} onClose={onClose}>
       <fieldset>
