@@ -1,9 +1,10 @@
-// Covers: features/wall/ features/region-step/ pages/delegate/region/ pages/delegate/text-tab pages/facilitator/ballot/ pages/facilitator/endorsement/ pages/secretariat/texts/
+// Covers: features/wall/ features/region-step/ pages/delegate/region/ pages/delegate/text-tab pages/facilitator/ballot/ pages/facilitator/endorsement/ pages/facilitator/meeting/early-check-ins pages/secretariat/texts/
 import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import { agree, delegationIdOf } from "../support/drafting.js";
+import { startRoundTable } from "../support/joining.js";
 import { decideText } from "../support/report-back.js";
 import { meetAndReturn } from "../support/returned-texts.js";
-import { openMeeting, proposeText, split } from "../support/split.js";
+import { backdateCheckIns, openMeeting, proposeText, split } from "../support/split.js";
 import { change, read } from "../support/structure.js";
 import { named, takeStep } from "./chair-page.js";
 import { describeInBrowser, expectAccessible, expectCount, expectText, openEnvironment } from "./environment.js";
@@ -114,6 +115,20 @@ describeInBrowser("each screen leads on from what holds up a step", () => {
     await expectText(desktop.getByRole("dialog"), /One channel/);
     await press(desktop.getByRole("dialog"), "Publish without these 2 texts");
     await desktop.getByRole("link", { name: "Open the conclusions" }).waitFor();
+  });
+
+  it("an opening that needs a quorum, after a check-in from home", async () => {
+    const meeting = await startRoundTable(environment.server);
+    const { chair, conferenceId, roundTableId } = meeting;
+    await change(chair, "changeRules", { conferenceId, quorum: { at: ["OPEN_SITTING"] } });
+    await meeting.join("KE");
+    await backdateCheckIns(environment.server, roundTableId);
+    await meeting.join("ZM", "FR");
+
+    const page = await visit(meeting.accessCode, `/table/${roundTableId}`);
+    await expectText(page.locator(".step-note"), /Checked in before today.*Kenya \(/);
+    await takeStep(page, "Clear earlier check-ins");
+    await expectText(page.locator("#delegations-title"), /^2 present/);
   });
 
   it("an absent delegation during a ballot, and a deadline that an outage has dropped", async () => {

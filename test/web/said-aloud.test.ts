@@ -1,4 +1,4 @@
-// Covers: features/delegation/coming-day pages/delegate/coming domain/spoken-entries/ domain/speakers-list/ features/chair/entry-dialog features/breakout/board/priorities-aloud features/straw-poll/answer-aloud pages/facilitator/people/ pages/facilitator/ballot/consensus-aloud pages/facilitator/text/sponsor-aloud pages/facilitator/meeting/use-break pages/facilitator/meeting/early-check-ins pages/delegate/voting/reservation-form parts/round-table/ruling parts/ballot/reservations
+// Covers: features/delegation/coming-day pages/delegate/coming domain/spoken-entries/ domain/speakers-list/ features/chair/entry-dialog features/breakout/board/priorities-aloud features/straw-poll/answer-aloud pages/facilitator/people/ pages/facilitator/ballot/consensus-aloud pages/facilitator/text/sponsor-aloud pages/facilitator/meeting/use-break pages/delegate/voting/reservation-form parts/round-table/ruling parts/ballot/reservations
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { createTopic, openBreakout, openRanking } from "../support/breakout.js";
 import { startRoundTable } from "../support/joining.js";
