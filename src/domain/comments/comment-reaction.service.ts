@@ -8,7 +8,7 @@ import { refuseInput, refuseViewer } from "../refusals.js";
 import { requireSeen } from "../require-seen.js";
 import { requireNotOver } from "../round-table/access.js";
 import { viewerRoleOf } from "../round-table/admission.policy.js";
-import { AutomaticCheckIn, readPresenceCheck } from "../round-table/attendance/automatic-check-in.js";
+import { readPresenceCheck, withCheckIn } from "../round-table/attendance/automatic-check-in.js";
 import { limitRate } from "../round-table/limit-rate.js";
 import { ReadMarkQueue } from "../round-table/read-marks/read-mark-queue.js";
 import type { Recommendation } from "../recommendation/recommendation.entity.js";
@@ -28,10 +28,8 @@ import { lockComment, requireNotWithdrawn } from "./lock-comment.js";
 /** What readers do with a comment. All methods are safe to repeat. */
 export class CommentReactionService {
   private readonly readMarks: ReadMarkQueue<Recommendation>;
-  private readonly checkIn: AutomaticCheckIn;
 
   constructor(private readonly transactions: Transactions) {
-    this.checkIn = new AutomaticCheckIn(transactions);
     this.readMarks = new ReadMarkQueue(transactions, async (tx, id) => {
       const comment = await findIn(tx, commentById, id);
       const subject = comment && (await findIn(tx, shownRecommendationById, comment.recommendationId));
@@ -41,7 +39,7 @@ export class CommentReactionService {
 
   /** Adds or takes back the support of the viewer's delegation. */
   support(viewer: Viewer, input: SupportCommentInput): Promise<Comment> {
-    return this.checkIn.around(viewer, () => this.writeSupport(viewer, input));
+    return withCheckIn(this.transactions, viewer, () => this.writeSupport(viewer, input));
   }
 
   private async writeSupport(

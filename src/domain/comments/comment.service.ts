@@ -17,7 +17,7 @@ import { shownRecommendationById } from "../recommendation/recommendation.loader
 import { requireSeen } from "../require-seen.js";
 import { viewerRoleOf } from "../round-table/admission.policy.js";
 import { lockRoundTable, requireNotOver } from "../round-table/access.js";
-import { AutomaticCheckIn, readPresenceCheck } from "../round-table/attendance/automatic-check-in.js";
+import { readPresenceCheck, withCheckIn } from "../round-table/attendance/automatic-check-in.js";
 import { limitRate } from "../round-table/limit-rate.js";
 import { forgetTranslations } from "../translation/stored-translations.js";
 import { Comment, CommentAudience } from "./comment.entity.js";
@@ -36,19 +36,15 @@ const MAX_BODY_LENGTH = 5_000;
  * transaction they lock the round table, check what the viewer may do, write, and publish an event.
  */
 export class CommentService {
-  private readonly checkIn: AutomaticCheckIn;
-
   /** `rate`: how many comments a delegation can post or edit at a round table in ten minutes. */
   constructor(
     private readonly transactions: Transactions,
     private readonly rate: number,
-  ) {
-    this.checkIn = new AutomaticCheckIn(transactions);
-  }
+  ) {}
 
   /** Posts a comment or a reply. */
   post(viewer: Viewer, input: PostCommentInput): Promise<Comment> {
-    return this.checkIn.around(viewer, () => this.write(viewer, input));
+    return withCheckIn(this.transactions, viewer, () => this.write(viewer, input));
   }
 
   private async write(viewer: Viewer, input: PostCommentInput): Promise<Comment> {

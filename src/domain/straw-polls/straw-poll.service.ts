@@ -14,7 +14,7 @@ import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { requireVersion } from "../require-seen.js";
 import { lockRow, requireChair, requireItemNotOver, requireOpen } from "../round-table/access.js";
 import { AgendaItem } from "../round-table/agenda-items/agenda-item.entity.js";
-import { AutomaticCheckIn } from "../round-table/attendance/automatic-check-in.js";
+import { withCheckIn } from "../round-table/attendance/automatic-check-in.js";
 import { requireLocale } from "../round-table/require-locale.js";
 import { RoomQueue } from "../round-table/room-queue.js";
 import { replaceEntries } from "../spoken-entries/write-entries.js";
@@ -42,10 +42,8 @@ import { requireTranslations, requireWords, storeTypedTranslations } from "./typ
 /** Opening and closing take the exclusive lock of the round table and answers the shared one, so no answer comes after the close. */
 export class StrawPollService {
   private readonly answers: RoomQueue<SentAnswer, StrawPoll>;
-  private readonly checkIn: AutomaticCheckIn;
 
   constructor(private readonly transactions: Transactions) {
-    this.checkIn = new AutomaticCheckIn(transactions);
     this.answers = new RoomQueue(transactions, { subject: StrawPoll, prepare: prepareAnswers });
   }
 
@@ -73,7 +71,7 @@ export class StrawPollService {
 
   /** Replaces the earlier answer of the delegation. Safe to repeat. */
   answer(viewer: Viewer, input: AnswerStrawPollInput): Promise<StrawPoll> {
-    return this.checkIn.around(viewer, () =>
+    return withCheckIn(this.transactions, viewer, () =>
       input.onBehalfOfId == null
         ? this.answers.run(viewer, requireId(input.strawPollId), input)
         : this.transactions.run(viewer, (tx) => enterAnswer(tx, viewer, input)),

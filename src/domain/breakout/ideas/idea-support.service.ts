@@ -10,7 +10,7 @@ import { RATES } from "../../quotas.rules.js";
 import { refuseViewer } from "../../refusals.js";
 import { requireSeen } from "../../require-seen.js";
 import { type Admission, ADMISSIONS } from "../../round-table/admission.policy.js";
-import { AutomaticCheckIn, readPresenceCheck } from "../../round-table/attendance/automatic-check-in.js";
+import { readPresenceCheck, withCheckIn } from "../../round-table/attendance/automatic-check-in.js";
 import { lockRates } from "../../round-table/limit-rate.js";
 import { ownDelegationIds, type Recorder, type RoomBatch, RoomQueue } from "../../round-table/room-queue.js";
 import { Breakout } from "../breakout.entity.js";
@@ -39,10 +39,8 @@ const INTERVAL_MS = 100;
  */
 export class IdeaSupportService {
   private readonly queue: RoomQueue<Support, Idea>;
-  private readonly checkIn: AutomaticCheckIn;
 
   constructor(private readonly transactions: Transactions) {
-    this.checkIn = new AutomaticCheckIn(transactions);
     this.queue = new RoomQueue(transactions, {
       subject: Breakout,
       intervalMilliseconds: INTERVAL_MS,
@@ -65,7 +63,7 @@ export class IdeaSupportService {
     if (!found) return refuse(new NotFound());
     const { breakoutId, hidesNames } = found;
     const support = { ideaId, isSupported, expectedVersion, hidesNames };
-    return this.checkIn.around(viewer, () => this.queue.run(viewer, breakoutId, support));
+    return withCheckIn(this.transactions, viewer, () => this.queue.run(viewer, breakoutId, support));
   }
 }
 

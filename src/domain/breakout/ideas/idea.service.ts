@@ -13,7 +13,7 @@ import { RATES } from "../../quotas.rules.js";
 import { refuseViewer } from "../../refusals.js";
 import { type Admission, mayPreside, seesHiddenNames } from "../../round-table/admission.policy.js";
 import { findAdmission, requireNotOver } from "../../round-table/access.js";
-import { AutomaticCheckIn } from "../../round-table/attendance/automatic-check-in.js";
+import { withCheckIn } from "../../round-table/attendance/automatic-check-in.js";
 import { limitRate } from "../../round-table/limit-rate.js";
 import { findPlenaryId, lockWithPlenary } from "../../round-table/lock-with-plenary.js";
 import { RoomQueue } from "../../round-table/room-queue.js";
@@ -44,10 +44,8 @@ import { MAX_IDEA_LENGTH } from "../titles.js";
 /** Posts, edits and withdraws ideas. */
 export class IdeaService {
   private readonly newIdeas: RoomQueue<SentIdea, PostedIdea>;
-  private readonly checkIn: AutomaticCheckIn;
 
   constructor(private readonly transactions: Transactions) {
-    this.checkIn = new AutomaticCheckIn(transactions);
     this.newIdeas = new RoomQueue(transactions, { subject: Breakout, prepare: prepareIdeas });
   }
 
@@ -58,7 +56,7 @@ export class IdeaService {
     const breakoutId = requireId(input.breakoutId);
     const namesHidden = input.namesHidden ?? null;
     const idea = { wording, forId, answerPartId, namesHidden };
-    return this.checkIn.around(viewer, () => this.newIdeas.run(viewer, breakoutId, idea));
+    return withCheckIn(this.transactions, viewer, () => this.newIdeas.run(viewer, breakoutId, idea));
   }
 
   /** The idea keeps its topic and its support, and its supporters are told. Safe to repeat. */

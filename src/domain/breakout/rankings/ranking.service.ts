@@ -9,7 +9,7 @@ import { notifyDelegations } from "../../notices/notify-about-corrections.js";
 import { RATES } from "../../quotas.rules.js";
 import { refuseInput, refuseState } from "../../refusals.js";
 import { requireChair } from "../../round-table/access.js";
-import { AutomaticCheckIn } from "../../round-table/attendance/automatic-check-in.js";
+import { withCheckIn } from "../../round-table/attendance/automatic-check-in.js";
 import { limitRate } from "../../round-table/limit-rate.js";
 import { RoomQueue } from "../../round-table/room-queue.js";
 import { replaceEntries } from "../../spoken-entries/write-entries.js";
@@ -36,10 +36,8 @@ export const MIN_TOPICS = 2;
 /** Asks the delegations for their priorities, and counts them. */
 export class RankingService {
   private readonly answers: RoomQueue<SentPriorities, Ranking>;
-  private readonly checkIn: AutomaticCheckIn;
 
   constructor(private readonly transactions: Transactions) {
-    this.checkIn = new AutomaticCheckIn(transactions);
     this.answers = new RoomQueue(transactions, { subject: Ranking, prepare: preparePriorities });
   }
 
@@ -71,7 +69,7 @@ export class RankingService {
 
   /** Replaces the earlier answer of the delegation. Safe to repeat. */
   answer(viewer: Viewer, input: NamePrioritiesInput): Promise<Ranking> {
-    return this.checkIn.around(viewer, () =>
+    return withCheckIn(this.transactions, viewer, () =>
       input.onBehalfOfId == null
         ? this.answers.run(viewer, requireId(input.rankingId), input)
         : this.transactions.run(viewer, (tx) => enterPriorities(tx, viewer, input)),

@@ -55,33 +55,42 @@ const ABSENT = `
   WHERE s.round_table_id = $1 AND s.delegation_id = ANY($2::uuid[]) AND s.ended_at IS NULL AND NOT ${PRESENT_SEAT}
     AND (SELECT state = 'OPEN' OR state = 'SCHEDULED' AND split_item_id IS NOT NULL FROM round_table WHERE id = $1)`;
 
-/** Actions share the lock of the round table, and a check-in needs it alone. So it has a transaction of its own. */
-export class AutomaticCheckIn {
-  private readonly queue: BatchQueue<Acting & PresenceRequest, Seat>;
-
-  constructor(private readonly transactions: Transactions) {
-    this.queue = transactionQueue(transactions, async (tx, roundTableId, requests) => {
-      if (await lockAndFindBallot(tx, roundTableId))
-        return requests.map((acting) => outcomeOf(() => refuseAbsence(acting, DURING_BALLOT)));
-      const outcomes = await recordPresence(tx, roundTableId, requests);
-      return outcomes.map((outcome, index) =>
-        "error" in outcome ? outcomeOf(() => refuseAbsence(requests[index]!, "It could not be checked in.")) : outcome,
-      );
-    });
+/**
+ * Runs an action that uses `readPresenceCheck()`. If its delegation is absent, checks it in and runs the action again. Actions
+ * share the lock of the round table, and a check-in needs it alone, so it has a transaction of its own.
+ */
+export async function withCheckIn<Result>(
+  transactions: Transactions,
+  { accountId }: Viewer,
+  action: () => Promise<Result>,
+): Promise<Result> {
+  try {
+    return await action();
+  } catch (error) {
+    const acting = error instanceof Refusal && absences.get(error.reason as NotPresent);
+    if (!acting) throw error;
+    if (isOwn(acting)) {
+      const queue = queues.getOrInsertComputed(transactions, checkInQueue);
+      await queue.run(acting.admission.roundTableId, { ...acting, accountId, isCheckIn: true });
+    } else await transactions.run({ accountId }, (tx) => checkInAsChair(tx, acting));
+    return action();
   }
+}
 
-  /** Runs an action that uses `readPresenceCheck()`. If its delegation is absent, checks it in and runs the action again. */
-  async around<Result>({ accountId }: Viewer, action: () => Promise<Result>): Promise<Result> {
-    try {
-      return await action();
-    } catch (error) {
-      const acting = error instanceof Refusal && absences.get(error.reason as NotPresent);
-      if (!acting) throw error;
-      if (isOwn(acting)) await this.queue.run(acting.admission.roundTableId, { ...acting, accountId, isCheckIn: true });
-      else await this.transactions.run({ accountId }, (tx) => checkInAsChair(tx, acting));
-      return action();
-    }
-  }
+type CheckInQueue = BatchQueue<Acting & PresenceRequest, Seat>;
+
+/** One for each server, which all kinds of actions share. */
+const queues = new WeakMap<Transactions, CheckInQueue>();
+
+function checkInQueue(transactions: Transactions): CheckInQueue {
+  return transactionQueue(transactions, async (tx, roundTableId, requests) => {
+    if (await lockAndFindBallot(tx, roundTableId))
+      return requests.map((acting) => outcomeOf(() => refuseAbsence(acting, DURING_BALLOT)));
+    const outcomes = await recordPresence(tx, roundTableId, requests);
+    return outcomes.map((outcome, index) =>
+      "error" in outcome ? outcomeOf(() => refuseAbsence(requests[index]!, "It could not be checked in.")) : outcome,
+    );
+  });
 }
 
 const DURING_BALLOT = "A ballot is open, and a check-in changes its quorum.";

@@ -10,7 +10,7 @@ import { refuseState } from "../../../refusals.js";
 import { requireReplaces, requireSeen } from "../../../require-seen.js";
 import { requireNotOver } from "../../../round-table/access.js";
 import { readSeatedMembers, requireActingAmong } from "../../../round-table/acting-delegation.js";
-import { AutomaticCheckIn, readPresenceCheck } from "../../../round-table/attendance/automatic-check-in.js";
+import { readPresenceCheck, withCheckIn } from "../../../round-table/attendance/automatic-check-in.js";
 import { lockRates } from "../../../round-table/limit-rate.js";
 import { ownDelegationIds, type Recorder, type RoomBatch, RoomQueue } from "../../../round-table/room-queue.js";
 import { wordingGuard } from "../amendment-guards.js";
@@ -33,10 +33,8 @@ interface SentPosition {
 /** Positions take the shared lock of the round table and an agreement the exclusive one, so it sees every opposition before it. */
 export class PositionService {
   private readonly queue: RoomQueue<SentPosition, Amendment>;
-  private readonly checkIn: AutomaticCheckIn;
 
-  constructor(transactions: Transactions) {
-    this.checkIn = new AutomaticCheckIn(transactions);
+  constructor(private readonly transactions: Transactions) {
     this.queue = new RoomQueue(transactions, { subject: Amendment, prepare: preparePositions });
   }
 
@@ -48,7 +46,7 @@ export class PositionService {
       wordingHash: input.wordingHash ?? null,
       expectedStance: input.expectedStance,
     };
-    return this.checkIn.around(viewer, () => this.queue.run(viewer, requireId(input.amendmentId), position));
+    return withCheckIn(this.transactions, viewer, () => this.queue.run(viewer, requireId(input.amendmentId), position));
   }
 }
 
