@@ -430,7 +430,7 @@ describeInBrowser("the board of a breakout", () => {
     await table.post("ke", long);
     const [{ page }, hall] = [await table.visit(CHAIR, LAPTOP), await visitHall()];
     const stage = hall.locator(".hall-stage");
-    await expectText(stage, /Please scan and check in[^]*127\.0\.0\.1[^]*30 delegations are present/);
+    await expectText(stage, /Please scan and check in[^]*127\.0\.0\.1[^]*31 delegations are present/);
     const pressOn = async (target: Locator): Promise<void> => (await target.focus(), press(page, "Enter"));
 
     await list(page, "Not grouped").getByRole("listitem").focus();

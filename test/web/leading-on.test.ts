@@ -1,10 +1,11 @@
-// Covers: features/wall/ features/region-step/ pages/delegate/region/ pages/delegate/text-tab pages/facilitator/ballot/ pages/facilitator/endorsement/ pages/facilitator/meeting/early-check-ins pages/secretariat/texts/
+// Covers: features/wall/ features/region-step/ pages/delegate/region/ pages/delegate/text-tab pages/facilitator/ballot/ pages/facilitator/endorsement/ pages/facilitator/meeting/early-check-ins features/breakout/board/priorities-aloud pages/secretariat/texts/
 import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
+import { openBreakout } from "../support/breakout.js";
 import { agree, delegationIdOf } from "../support/drafting.js";
 import { startRoundTable } from "../support/joining.js";
 import { decideText } from "../support/report-back.js";
 import { meetAndReturn } from "../support/returned-texts.js";
-import { backdateCheckIns, openMeeting, proposeText, split } from "../support/split.js";
+import { backdateCheckIns, openMeeting, proposeText, rank, split } from "../support/split.js";
 import { change, read } from "../support/structure.js";
 import { named, takeStep } from "./chair-page.js";
 import { describeInBrowser, expectAccessible, expectCount, expectText, openEnvironment } from "./environment.js";
@@ -115,6 +116,36 @@ describeInBrowser("each screen leads on from what holds up a step", () => {
     await expectText(desktop.getByRole("dialog"), /One channel/);
     await press(desktop.getByRole("dialog"), "Publish without these 2 texts");
     await desktop.getByRole("link", { name: "Open the conclusions" }).waitFor();
+  });
+
+  it("priorities that a vice-chair corrects, for another delegation and for its own", async () => {
+    const meeting = await openMeeting(environment.server, "ZM FR");
+    const { chair, heads, agendaItemId, roundTableId } = meeting;
+    const lead = await admit(meeting, "KE");
+    const { data } = await lead.client.send("{ viewer { participations { id } } }");
+    await change(chair, "appoint", {
+      roundTableId,
+      participationId: data.viewer.participations[0].id,
+      role: "VICE_CHAIR",
+    });
+    await change(chair, "takeUpAgendaItem", { agendaItemId });
+    const { rankingId } = await rank(chair, heads.FR, { breakoutId: await openBreakout(chair, agendaItemId) }, [
+      "Ports",
+      "Data",
+    ]);
+
+    const page = await visit(lead.code, `/table/${roundTableId}`);
+    const dialog = page.getByRole("dialog");
+    for (const country of ["Zambia", "Kenya"])
+      for (const topic of ["Ports", "Data"]) {
+        await press(page, "Enter priorities said aloud …");
+        await dialog.getByLabel("Delegation").fill(country);
+        await dialog.getByLabel(topic).check();
+        await press(dialog, "Enter it");
+        await dialog.waitFor({ state: "hidden" });
+      }
+    const { ranking } = await change(chair, "closeRanking", { rankingId }, "ranking { result { count } }");
+    expect(ranking.result).toEqual([{ count: 2 }, { count: 1 }]);
   });
 
   it("an opening that needs a quorum, after a check-in from home", async () => {

@@ -181,11 +181,8 @@ describeInBrowser("a text in the language of its readers", () => {
     await expectCount(waiting, 1);
     await expectText(phone.locator(".latest-notice"), /يرحب بالتقدم[^]+Paragraph 2 says this/);
     await chooseAction(chair, "Paragraph 1", "Agree on the paragraph");
-    for (const step of ["Agree on paragraph 2", "Vote on the text"]) await takeStep(chair, step);
-    await expectText(
-      chair.getByRole("dialog"),
-      /A proposal is still waiting for translation\. It is dropped if you go on/,
-    );
+    for (const step of ["Agree on paragraph 2", "Word or decline …"]) await takeStep(chair, step);
+    await expectText(chair.getByRole("dialog"), /Zambia[^]*يطلب تقريراً/);
   });
 });
 

@@ -5,7 +5,7 @@ import { agendaItemIds, openRanking, postIdea, readNode } from "../support/break
 import { joiningAt, startRoundTable } from "../support/joining.js";
 import { bringBack, declare, presentAt, proposeText, rank, split, voteFor } from "../support/split.js";
 import { step } from "../support/step.js";
-import { buildStructure, change } from "../support/structure.js";
+import { buildStructure, change, read } from "../support/structure.js";
 import { chooseAction, named } from "./chair-page.js";
 import {
   describeInBrowser,
@@ -97,7 +97,12 @@ describeInBrowser("regions that have their round tables", () => {
       await desk.getByRole("link", { name: "Time, message and return" }).click();
       await desk.getByRole("button", { name: "1 person is waiting" }).click();
       await confirm("Admit 1");
-      await expectText(desk.getByRole("region", named("Africa")), /3\D+of\D+4\D+present/);
+      const card = desk.getByRole("region", named("Africa"));
+      await expectText(card, /2\D+of\D+4\D+present[^]*1 more is present, but may not vote/);
+      const { seats } = await read(secretariat, "roundTable", tables.africa, "seats { delegation { id name } }");
+      const delegationIds = seats.flatMap(({ delegation }) => (delegation.name === "Botswana" ? delegation.id : []));
+      await change(secretariat, "acceptCredentials", { delegationIds, reason: "The letter has come." });
+      await expectText(card, /3\D+of\D+4\D+present/);
       await desk.getByRole("dialog").waitFor({ state: "detached" });
       expect(await presentAt(secretariat, africa)).toBe("BW KE ZM");
     });

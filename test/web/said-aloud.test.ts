@@ -205,13 +205,23 @@ describeInBrowser("what is said aloud", () => {
         )
       ).recommendation.id;
     const open = async (recommendationId: string, mode: string): Promise<string> =>
-      (await change(staff, "openBallot", { recommendationId, mode }, "ballot { id }")).ballot.id;
+      (await staff.mutateAsRead("openBallot", { recommendationId, mode }, "ballot { id }")).ballot.id;
 
     await step("Peru sponsors, objects and votes", async () => {
       const textId = await propose("Ports");
       await filledButton(chair, /^Discuss/).waitFor();
       await showStep(chair, "Text");
       await chooseAction(chair, "Text", "Add a sponsor …");
+      await dialog.getByLabel("Delegation").fill("Peru");
+      await change(zambia!, "reviseRecommendation", {
+        recommendationId: textId,
+        expectedVersion: 1,
+        title: "Sea ports",
+        text: "Urges members to check no cars.",
+      });
+      await expectText(dialog, /Sea ports/);
+      await press("Enter it");
+      await expectText(dialog.getByRole("alert"), /The text has just changed/);
       await enter("Peru");
       await expectText(chair.locator(".text-panel"), /sponsors:.*Peru/);
       await open(textId, "CONSENSUS");

@@ -142,6 +142,15 @@ describeInBrowser("a whole conference", () => {
       }
     });
 
+    await step("the secretariat counts the quorum among those whose letters have come", async () => {
+      await openDeskPage(secretariat, "Set-up", "Conference and rules");
+      await press(secretariat, "Change the rules");
+      await dialogOf(secretariat).getByLabel("Out of").selectOption("ACCREDITED");
+      await press(dialogOf(secretariat), "See what changes");
+      await press(dialogOf(secretariat), "Change the rules");
+      await dialogOf(secretariat).waitFor({ state: "detached" });
+    });
+
     const chair = await enter(CHAIRS.Africa);
     await chair.locator(".lobby-table", { hasText: "Africa" }).click();
     await openSitting(chair);

@@ -27,6 +27,8 @@ export class DeadlineWatch {
   private since: number | null = null;
   /** By the wall clock, because `performance.now()` stands still while a laptop sleeps. */
   private checkedAt = 0;
+  /** The due ballots at whose deadline this server ran. A later gap, such as a slow closing, does not undo that. */
+  private inTime = new Set<string>();
   /** The due ballots in which this server could take no votes, because it lacked their key. */
   private withoutKey = new Set<string>();
 
@@ -52,15 +54,12 @@ export class DeadlineWatch {
     // The gap may have begun after the database read its clock, so only the next check begins anew.
     this.since = hasGap ? null : Math.min(this.since ?? now, now);
     const since = this.since ?? Infinity;
-    const { missingKeys } = this.secrecy;
-    this.withoutKey = new Set(due.flatMap(({ id }) => (missingKeys.includes(id) || this.withoutKey.has(id) ? id : [])));
-    const counts = ({ id, closesAt }: DueBallot): boolean => closesAt >= since && !this.withoutKey.has(id);
-    try {
-      for (const ballot of due) if (!counts(ballot) && now >= ballot.closesAt + GRACE) await this.drop(ballot.id);
-      return await close(due.filter(counts).map(({ id }) => id));
-    } finally {
-      this.checkedAt = Date.now();
-    }
+    this.checkedAt = Date.now();
+    this.inTime = idsOf(due, ({ id, closesAt }) => closesAt >= since || this.inTime.has(id));
+    this.withoutKey = idsOf(due, ({ id }) => this.secrecy.missingKeys.includes(id) || this.withoutKey.has(id));
+    const counting = this.inTime.difference(this.withoutKey);
+    for (const { id, closesAt } of due) if (!counting.has(id) && now >= closesAt + GRACE) await this.drop(id);
+    return close([...counting]);
   }
 
   private async read(): Promise<{ now: number; due: DueBallot[] }> {
@@ -90,6 +89,9 @@ export class DeadlineWatch {
     });
   }
 }
+
+const idsOf = (ballots: readonly DueBallot[], matches: (ballot: DueBallot) => boolean): Set<string> =>
+  new Set(ballots.filter(matches).map(({ id }) => id));
 
 const DUE = `
   SELECT (1000 * extract(epoch FROM now()))::float8 AS now, (

@@ -7,6 +7,7 @@ import { titleOf } from "../../../parts/round-table/topic-title.js";
 import { useSend } from "../../../parts/forms/use-send.js";
 import { action, type ChairAction, unless } from "../../chair/actions.js";
 import { EntryDialog } from "../../chair/entry-dialog.js";
+import { useRoundTable } from "../../chair/round-table-context.js";
 import { openingWith } from "../../chair/use-opening.js";
 import { BoardContext, useBoard, useBoardDialogs } from "./board-context.js";
 import type { Ranking } from "../state/breakout-state.js";
@@ -22,14 +23,17 @@ export function usePrioritiesAloud(): ChairAction {
 function PrioritiesDialog({ ranking, onClose }: Closable & { readonly ranking: Ranking }) {
   const { id: breakoutId, topics } = useBoard().breakout;
   const { urql } = useApp().api;
+  const ownId = useRoundTable().roundTable.myAdmission.delegation?.id;
   const send = useSend();
   const [ticked, setTicked] = useState<readonly string[]>([]);
   const chosen = topics.map(({ id }) => id).filter((id) => ticked.includes(id));
   const naming = (topicIds: string[]) => async (onBehalfOfId: string) => {
-    // With this guard, an entry that is held up on its way cannot replace a later one.
+    // With this guard, an entry that is held up on its way cannot replace a later one of the same person.
     const variables = { breakoutId, delegationId: onBehalfOfId };
     const { data } = await urql.query(AloudEnteredPrioritiesDocument, variables, { requestPolicy: "network-only" });
-    const expectedTopicIds = data?.breakout?.ranking?.myEnteredPriorities?.map(({ id }) => id) ?? [];
+    const { ourPriorities, myEnteredPriorities } = data?.breakout?.ranking ?? {};
+    const earlier = onBehalfOfId === ownId ? ourPriorities : myEnteredPriorities;
+    const expectedTopicIds = earlier?.map(({ id }) => id) ?? [];
     const input = { rankingId: ranking.id, topicIds, expectedTopicIds, onBehalfOfId };
     return send(AloudNamePrioritiesDocument, { input });
   };

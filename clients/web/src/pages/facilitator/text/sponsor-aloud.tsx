@@ -1,3 +1,4 @@
+import { useState } from "react";
 import { AloudSponsorDocument, AloudWithdrawSponsorshipDocument } from "../../../api/generated/said-aloud.js";
 import { action, type ChairAction, unless, useNeeds } from "../../../features/chair/actions.js";
 import { EntryDialog } from "../../../features/chair/entry-dialog.js";
@@ -11,6 +12,7 @@ import { t } from "../../../messages/messages.js";
 import type { Closable } from "../../../parts/forms/form-dialog.js";
 import { nameOf } from "../../../parts/names.js";
 import { useSend } from "../../../parts/forms/use-send.js";
+import { useCurrentText } from "../ballot/ballot-terms.js";
 
 export function useSponsorAloud(): ChairAction {
   const text = useProgress().shownText;
@@ -24,17 +26,20 @@ export function useSponsorAloud(): ChairAction {
   return action("sponsorAloud", lack, opening(SponsorDialog, { text: text! }));
 }
 
-function SponsorDialog({ text, onClose }: Closable & { readonly text: TextDetails }) {
+function SponsorDialog({ text: shown, onClose }: Closable & { readonly text: TextDetails }) {
   const send = useSend();
+  const text = useCurrentText(shown);
   const recommendationId = text.id;
+  // A version that arrives while the dialog is open is refused once, so that the chair learns of it.
+  const [expectedVersion, setExpectedVersion] = useState(shown.currentVersion.number);
+  const enter = (onBehalfOfId: string) => {
+    setExpectedVersion(text.currentVersion.number);
+    return send(AloudSponsorDocument, { input: { recommendationId, expectedVersion, onBehalfOfId } });
+  };
   return (
     <EntryDialog
       title={t("aloud.sponsor")}
-      enter={(onBehalfOfId) =>
-        send(AloudSponsorDocument, {
-          input: { recommendationId, expectedVersion: text.currentVersion.number, onBehalfOfId },
-        })
-      }
+      enter={enter}
       takeBack={(onBehalfOfId) => send(AloudWithdrawSponsorshipDocument, { input: { recommendationId, onBehalfOfId } })}
       onClose={onClose}
     >
