@@ -145,8 +145,8 @@ describeInBrowser("the frame of the pages, the lobby and the secretariat's overv
     await step("the open ballot and its turnout", async () => {
       const ballotId = await africa.openBallot(textId);
       await africa.castVotes(ballotId, ["ao"]);
-      await expectText(row, /Vote open[^]*1 of 30 have voted/);
-      await expectText(wall, /Vote open[^]*1\D+of\D+30\D+have voted[^]*Yes/);
+      await expectText(row, /Vote open[^]*1 of 31 have voted/);
+      await expectText(wall, /Vote open[^]*1\D+of\D+31\D+have voted[^]*Yes/);
       await lobby.getByRole("link", { name: "Go to Regional round table: Africa" }).waitFor();
       await expectText(card, "Vote open");
       await expectAccessible(lobby, "the lobby during a ballot");
