@@ -63,12 +63,14 @@ describe("the rates", () => {
     await expectSuccess(head("gh").mutate("editComment", { commentId, body: "No." }));
     expect(await head("gh").mutate("editComment", { commentId, body: "Perhaps." })).toMatchObject(TOO_FREQUENT);
     await expectSuccess(head("gh").mutate("resolveComment", { commentId }));
-    await expectSuccess(head("ng").mutate("supportComment", { commentId, isSupported: true }));
+    await expectSuccess(head("ng").mutateAsRead("supportComment", { commentId, isSupported: true }));
     await setCount("commentReactions", rateOf("reactions") - 1);
     await expectSuccess(head("gh").mutate("reopenComment", { commentId }));
     expect(await head("gh").mutate("resolveComment", { commentId })).toMatchObject(TOO_FREQUENT);
     await expectSuccess(head("ng").mutate("supportComment", { commentId, isSupported: false }));
-    expect(await head("ng").mutate("supportComment", { commentId, isSupported: true })).toMatchObject(TOO_FREQUENT);
+    expect(await head("ng").mutateAsRead("supportComment", { commentId, isSupported: true })).toMatchObject(
+      TOO_FREQUENT,
+    );
   });
 
   it("count texts, versions, amendments and sponsorships together", async () => {
