@@ -1,8 +1,3 @@
-import type { GraphQLInterfaceType } from "graphql";
-import { publishedSchema } from "./published-schema.js";
-
-const MOTION_EVENTS = publishedSchema.getPossibleTypes(publishedSchema.getType("MotionEvent") as GraphQLInterfaceType);
-
 /** What `documentsForEverything` leaves out: fields that are one step further away, whose type is an interface, or that fit only once. */
 export const FURTHER_SELECTIONS = [
   ["roundTable", "{ summaryRecord { sections { sentences { source { id } } } } }"],
@@ -18,10 +13,6 @@ export const FURTHER_SELECTIONS = [
   ],
   ["roundTable", "{ agendaItems { breakout { ideas(first: 3) { nodes { answerPart { ideas { id } } } } } } }"],
   ["recommendation", "{ division(paragraphIds: []) { remaining { text } } }"],
-  [
-    "roundTableEvents",
-    `{ ${MOTION_EVENTS.map(({ name }) => `... on ${name} { ballotEvent { ballot { question } } }`).join(" ")} }`,
-  ],
   ["recommendation", "{ negotiatingText { paragraphs { pieces { options { amendments { text } } } } } }"],
   ["amendment", "{ inLanguage(locale: FR) { originalLocale pieces { text } } }"],
   ["conference", "{ titleOfConclusions(locale: FR) }"],
