@@ -59,7 +59,8 @@ export async function playConsultation(
   });
   if (!filed) return;
   const { version: expectedVersion } = filed.consultation;
-  if (!(await simulation.mutate(secretariat, "PublishThemes", { consultationId, expectedVersion }))) return;
+  const publication = { consultationId, expectedVersion, figures: "REGIONS" };
+  if (!(await simulation.mutate(secretariat, "PublishThemes", publication))) return;
   await Promise.all(roundTables.map((roundTable) => nameSources(roundTable, plan.conferenceId)));
   simulation.report("", `${answered.flat().length} delegations have answered the consultation`);
 }
