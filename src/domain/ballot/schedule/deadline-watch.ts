@@ -51,7 +51,7 @@ export class DeadlineWatch {
   async check<Result>(close: (ids: readonly string[]) => Promise<Result>): Promise<Result> {
     const { now, due } = await this.read();
     const hasGap = Date.now() > this.checkedAt + this.interval + SLACK;
-    // The gap may have begun after the database read its clock, so only the next check begins anew.
+    // After a gap, `now` may be a time from before it. So the next check sets `since`.
     this.since = hasGap ? null : Math.min(this.since ?? now, now);
     const since = this.since ?? Infinity;
     this.checkedAt = Date.now();
